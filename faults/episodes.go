@@ -272,6 +272,9 @@ func closeGaps(entries []Entry) {
 
 // add plans a fault at the planner's instant, and reports whether the model allows it.
 func (p *planner) add(f Fault, length time.Duration) bool {
+	if p.baseline.Spins && len(restartedBy([]Entry{{Fault: f}})) > 0 {
+		length = min(length, max(p.baseline.Outage, p.model.MinDowntime))
+	}
 	e := Entry{Fault: f, At: p.at, For: max(min(length, p.longest).Truncate(grain), grain)}
 	if e.Check() != nil || p.model.within(append(slices.Clip(p.entries), e), e) != nil {
 		return false

@@ -12,14 +12,18 @@ import (
 // HasMatrix reports whether the first seeds of the test are those of a fault matrix.
 func (c Cost) HasMatrix() bool { return c.matrix != nil }
 
-// onThisMachine scales an estimate by the pace of the baseline, if this command has made that. The factor has bounds, as
-// the cache may have served a part of the baseline.
-func (c Cost) onThisMachine(estimate time.Duration) time.Duration {
+// Slowdown is the ratio of the baseline's CPU time to its estimate, or 1 if this command has not made that. It has bounds,
+// as the cache may have served a part of the baseline.
+func (c Cost) Slowdown() float64 {
 	const least, most = 0.5, 4
 	if c.pace.Work == 0 {
-		return estimate
+		return 1
 	}
-	return time.Duration(float64(estimate) * min(max(float64(c.pace.CPU)/float64(matrix.TimeOf(c.pace.Work)), least), most))
+	return min(max(float64(c.pace.CPU)/float64(matrix.TimeOf(c.pace.Work)), least), most)
+}
+
+func (c Cost) onThisMachine(estimate time.Duration) time.Duration {
+	return time.Duration(float64(estimate) * c.Slowdown())
 }
 
 // LastChecks is the CPU time that a batch takes after its last cell.

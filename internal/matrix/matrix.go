@@ -105,6 +105,9 @@ func (t *Test) requestCell(s *sites.Site, column Column) Cell {
 	if s.Period > 0 {
 		c.Work = t.idle(s.Period / 2)
 	}
+	if s.AfterIdle {
+		c.Work += t.idle(b.Wait())
+	}
 	if column == Delay {
 		c.Length = t.delay()
 		c.Work += t.idle(c.Length)

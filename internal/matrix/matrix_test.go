@@ -75,6 +75,15 @@ func TestAProtectedBackEndIsNeverDown(t *testing.T) {
 	}
 }
 
+func TestTheCostOfTheRestFollowsTheMachine(t *testing.T) {
+	for slowdown, want := range map[float64]string{0: "about 10s", 2: "about 20s"} {
+		r := Report{Cells: []Entry{{Result: Left, CostNS: int64(10 * time.Second)}}, Slowdown: slowdown}
+		if got := r.Rest(); !strings.Contains(got, want) {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
 func TestReportsAddUpInAnyOrder(t *testing.T) {
 	m := Build(shop(2, 1_000_000))
 	first, second := m.Report(), m.Report()

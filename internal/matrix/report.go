@@ -32,6 +32,9 @@ type Report struct {
 	Version int     `json:"version"`
 	Seeds   uint64  `json:"seeds"` // that the matrix takes, from 1 on
 	Cells   []Entry `json:"cells"` // in the order in which they run
+
+	// Slowdown is how much longer this machine takes than the cells' estimates; 0: it was not measured.
+	Slowdown float64 `json:"-"`
 }
 
 // An Entry is a cell in a report.

@@ -1,6 +1,7 @@
 package matrix
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -42,7 +43,8 @@ func (r *Report) Rest() string {
 	if len(left) == 0 {
 		return "none is left, which is no proof: each cell had one fault at one moment; later seeds combine faults at random"
 	}
-	return fmt.Sprintf("%d left, in %s; they take about %v of CPU time", len(left), SeedsOf(left), Roughly(Cost(left)))
+	cost := time.Duration(float64(Cost(left)) * cmp.Or(r.Slowdown, 1))
+	return fmt.Sprintf("%d left, in %s; they take about %v of CPU time", len(left), SeedsOf(left), Roughly(cost))
 }
 
 // shares counts the cells that are done, for each column of requests and for all servers.

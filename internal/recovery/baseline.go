@@ -29,6 +29,7 @@ type Baseline struct {
 	Rounds   int           // how many there were in all
 	End      sim.Time      // when the schedule has ended
 	Outage   time.Duration // the longest that is affordable; 0: not measured
+	Spins    bool          // servers work without a pause while their back ends are down, so Outage limits every outage
 
 	Routines []*Routine
 	Random   int              // how many kinds of requests are no routines because they seem to have a random word
@@ -131,7 +132,20 @@ func (b *Baseline) Window(s *sites.Site) time.Duration {
 	if s.Period > 0 {
 		return 2*s.Period + margin
 	}
-	return time.Duration(max(s.Rounds, 1)+FailedRounds)*(b.RoundLimit()+b.Pace) + 2*s.After + margin
+	window := time.Duration(max(s.Rounds, 1)+FailedRounds)*(b.RoundLimit()+b.Pace) + 2*s.After + margin
+	for _, rest := range b.Rests(s) {
+		window += rest + b.RoundLimit()
+	}
+	return window
+}
+
+// Rests lists the idle times to try before a round, for a site that needs one.
+func (b *Baseline) Rests(s *sites.Site) []time.Duration {
+	const longestRest = 11 * time.Minute // outlasts a timeout of ten minutes, and fits into the longest fault
+	if !s.AfterIdle {
+		return nil
+	}
+	return slices.Compact([]time.Duration{b.Wait(), max(b.Wait(), min(b.Idle, longestRest))})
 }
 
 // Routine is that of a Request.Key, or nil.

@@ -40,6 +40,8 @@ type Site struct {
 	// Of one that needs load.
 	Rounds int           // one of so many rounds in a row sends it
 	After  time.Duration // the longest time from the beginning of a round until it is sent
+
+	AfterIdle bool // only a round that follows idle time sends it, as when a pool has closed its connections
 }
 
 // A Span is a stretch of a run.
@@ -163,7 +165,7 @@ func (s Schedule) sitesOf(uses []Use) []Site {
 	return []Site{s.siteOf(uses, "")}
 }
 
-func (s Site) inEachRound() bool { return s.Rounds == 1 }
+func (s Site) inEachRound() bool { return s.Rounds == 1 && !s.AfterIdle }
 
 func (s Schedule) siteOf(uses []Use, during string) Site {
 	site := Site{Selector: Selector{Type: uses[0].Type, Request: uses[0].Name, During: during}}
@@ -177,6 +179,7 @@ func (s Schedule) siteOf(uses []Use, during string) Site {
 		}
 		return site
 	}
+	site.AfterIdle = true
 	without := 0 // rounds in a row
 	for i, begin := range s.Rounds {
 		round := Span{begin, s.Halves[1].To}
@@ -187,7 +190,11 @@ func (s Schedule) siteOf(uses []Use, during string) Site {
 		site.Rounds = max(site.Rounds, without)
 		if first := slices.IndexFunc(uses, round.has); first >= 0 {
 			site.After, without = max(site.After, time.Duration(uses[first].At-begin)), 0
+			site.AfterIdle = site.AfterIdle && (i == 0 || begin == s.Idle[0].To || begin == s.Idle[1].To)
 		}
+	}
+	if site.AfterIdle {
+		site.Rounds = 1
 	}
 	return site
 }

@@ -70,7 +70,7 @@ func TestSitesAreTheRequestsThatComeAgain(t *testing.T) {
 		add(round+2*ms, n1, "save", InCall)
 		add(round+3*ms, n1, "GET /items/"+string(rune('a'+i)), InCall)
 		add(round+500*ms, n1, "save", InBackground)
-		if i%3 == 0 {
+		if i == 0 || i == 4 {
 			add(round+600*ms, n1, "evict", InBackground)
 		}
 	}
@@ -81,9 +81,21 @@ func TestSitesAreTheRequestsThatComeAgain(t *testing.T) {
 	for _, s := range Learn(uses, twoHalves) {
 		got = append(got, fmt.Sprint(s.From, " ", s.Request, " ", s.During, " ", s.Rounds, " ", s.Period))
 	}
-	want := "[n1 n2] load  1 0s; [n1] save call 1 0s; [n1] GET /items/…  1 0s; [n1] save background 1 0s; [n1] evict  3 0s; [n1] poll  0 30s"
+	want := "[n1 n2] load  1 0s; [n1] save call 1 0s; [n1] GET /items/…  1 0s; [n1] save background 1 0s; [n1] evict  4 0s; [n1] poll  0 30s"
 	if text := strings.Join(got, "; "); text != want {
 		t.Errorf("got  %s\nwant %s", text, want)
+	}
+}
+
+func TestASiteNeedsIdleTimeIfNoOtherRoundSendsIt(t *testing.T) {
+	for last, want := range map[sim.Time]bool{200 * second: true, 201 * second: false} {
+		var uses []Use
+		for _, at := range []sim.Time{0, 100 * second, last} {
+			uses = append(uses, Use{At: at, From: sim.Server(1), To: sim.Server(3), Name: Connect})
+		}
+		if got := Learn(uses, twoHalves); len(got) != 1 || got[0].AfterIdle != want {
+			t.Errorf("with a last use at %v, got the sites %+v", last, got)
+		}
 	}
 }
 

@@ -78,13 +78,17 @@ func (c Config) recoveryLimits() string {
 	lines := []string{
 		b.String(),
 		fmt.Sprintf("idle servers were watched for %v at a time, so work with a period above %v can stop unnoticed", b.Idle, b.Idle/2),
-		fmt.Sprintf("after faults they were watched for as little as %v, so damage that shows later can go unnoticed", b.Wait()),
+		fmt.Sprintf("after faults they are watched for as little as %v, so damage that shows later can go unnoticed", b.Wait()),
 	}
 	if c.Judge == nil {
 		lines = append(lines, "without a checker, data that is lost, wrong or stored twice is noticed only if the load fails")
 	}
+	if b.Spins {
+		const text = "while their back ends are down, servers work without a pause, as in a retry loop without backoff; so outages are shortened to "
+		return labelledLines("baseline", lines) + labelledLines("warning", []string{text + b.Outage.String()})
+	}
 	if b.Outage < c.longestOutage() && b.Outage < recovery.LongOutage {
-		lines = append(lines, fmt.Sprintf("long outages were shortened to %v, since waiting is expensive here", b.Outage))
+		lines = append(lines, fmt.Sprintf("long outages are shortened to %v, since waiting is expensive here", b.Outage))
 	}
 	return labelledLines("baseline", lines)
 }

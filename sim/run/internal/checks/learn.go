@@ -304,6 +304,7 @@ func (c *Checker) LearnFaults() {
 		from, before := w.Now(), c.Work()
 		if c.idle(0, 4*aftermath, stoppedWork) {
 			b.Outage = min(b.Outage, affordableOutage(time.Duration(w.Now()-from), c.Work()-before, before))
+			c.learnSpinning(b, w.Now()+sim.Time(aftermath))
 		}
 	}
 	w.Lookahead(func() (keep bool) {
@@ -315,4 +316,16 @@ func (c *Checker) LearnFaults() {
 		}
 		return false
 	})
+}
+
+// learnSpinning finds out whether the callers of stopped back ends use up a large amount of work before an instant. A retry
+// loop without a pause does, and would make one outage of a minute cost many CPU-minutes.
+func (c *Checker) learnSpinning(b *recovery.Baseline, until sim.Time) {
+	const work, step = 2_000_000, 100 * time.Millisecond
+	w := c.World
+	from := w.Now()
+	if c.idle(0, time.Duration(until-from), work+2*b.RoundWork) && w.Now() < until {
+		b.Spins = true
+		b.Outage = time.Duration(w.Now()-from).Truncate(step) + step
+	}
 }

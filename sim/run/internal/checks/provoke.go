@@ -17,7 +17,7 @@ func (c *Checker) Provoke(e *recovery.Episode, waits func() bool) bool {
 	if site.Period > 0 {
 		return w.RunWhile(e.To, waits)
 	}
-	first := len(c.load.begins)
+	first, rests := len(c.load.begins), c.baseline.Rests(&site)
 	for passes, failures := 0, 0; ; {
 		if !w.RunUntil(w.Now()) || !w.RunWhile(max(c.load.began+c.probeLimit(), w.Now()), running) {
 			return false
@@ -32,10 +32,14 @@ func (c *Checker) Provoke(e *recovery.Episode, waits func() bool) bool {
 		if !waits() || failures == recovery.FailedRounds {
 			return true
 		}
-		if passes >= site.Rounds {
+		pause := c.baseline.Pace
+		switch {
+		case len(rests) > 0:
+			pause, rests = rests[0], rests[1:]
+		case passes >= site.Rounds:
 			return w.RunWhile(max(c.load.began+sim.Time(2*site.After+aftermath), w.Now()), waits)
 		}
-		if !w.RunWhile(w.Now()+sim.Time(c.baseline.Pace), waits) {
+		if !w.RunWhile(w.Now()+sim.Time(pause), waits) {
 			return false
 		}
 		if waits() {

@@ -310,7 +310,7 @@ func TestCostlyWaitsAreShortenedAndNamed(t *testing.T) {
 	sweep := &hunt.Sweep{Ran: 1, Totals: hunt.TotalsOf(r)}
 	sweep.Coverage.Add(r.Coverage)
 	test.Summarize(sweep)
-	check(t, strings.Join(sweep.Totals.Summary, "\n"), "waited as little as "+r.Plan.Settle.String(), "long outages were shortened to", "idle servers were watched for", "!16m0s")
+	check(t, strings.Join(sweep.Totals.Summary, "\n"), "waited as little as "+r.Plan.Settle.String(), "long outages are shortened to", "idle servers were watched for", "!16m0s")
 }
 
 // A mapStore never finds its entries outdated.

@@ -41,6 +41,19 @@ func fetch(url string) (string, error) {
 	return string(body), err
 }
 
+// spin has many tasks repeat a request without a pause, until it succeeds.
+func spin() {
+	var tasks sync.WaitGroup
+	for range 20 {
+		tasks.Go(func() {
+			for err := io.EOF; err != nil; {
+				_, err = fetch("http://depot/poll")
+			}
+		})
+	}
+	tasks.Wait()
+}
+
 // clerk asks the depot for several things in each call, and polls it. Its arguments say what an error of a request does:
 //
 //	NAME=jams     all later calls fail, with a status that depends on the name
@@ -49,11 +62,13 @@ func fetch(url string) (string, error) {
 //	NAME=naps     calls fail for five minutes
 //	NAME=reports  it tells the depot, and all later calls fail if that has an error too
 //	NAME=diverts  later calls no longer ask for the unit
+//
+// With the argument expires, a call logs in again after idle time. With spins, an error of a poll starts spin.
 var clerk = guest.Func(func() {
 	var mu sync.Mutex
 	var jammed, worn int
 	var muted, diverted bool
-	var napsUntil time.Time
+	var napsUntil, lastCall time.Time
 	failed := func(name string) {
 		mu.Lock()
 		defer mu.Unlock()
@@ -77,7 +92,10 @@ var clerk = guest.Func(func() {
 	}
 	go func() {
 		for ; !muted; time.Sleep(20 * time.Second) {
-			fetch("http://depot/poll")
+			_, err := fetch("http://depot/poll")
+			if err != nil && slices.Contains(os.Args, "spins") {
+				spin()
+			}
 		}
 	}()
 	http.ListenAndServe(":80", http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
@@ -85,6 +103,10 @@ var clerk = guest.Func(func() {
 			w.WriteHeader(max(jammed, http.StatusBadRequest))
 			return
 		}
+		if slices.Contains(os.Args, "expires") && time.Since(lastCall) > 2*time.Minute {
+			fetch("http://depot/login")
+		}
+		lastCall = time.Now()
 		for _, name := range strings.Fields("user role price stock tax unit") {
 			if name == "unit" && diverted {
 				break
@@ -112,9 +134,14 @@ var costlyProbe = guest.Func(func() {
 // stocked is a test of the clerk with some arguments. Only its requests get faults, and only resets.
 func stocked(t *testing.T, args ...string) hunt.Test {
 	t.Helper()
+	return stockedWith(t, "reset_connection", args...)
+}
+
+func stockedWith(t *testing.T, kind faults.Kind, args ...string) hunt.Test {
+	t.Helper()
 	replay(t, simtest.Config{}, backends()) // it skips the test where Node would panic
 	cfg := simtest.Standard()
-	cfg.Probe, cfg.Faults.Kinds = costlyProbe.Node(), []faults.Kind{"reset_connection"}
+	cfg.Probe, cfg.Faults.Kinds = costlyProbe.Node(), []faults.Kind{kind}
 	test, err := simtest.ForSimctl(cfg, func(w *sim.World) {
 		w.AddNamedServer("depot", warehouse.Node())
 		w.AddNamedServer("clerk", clerk.Node(args...))
@@ -230,6 +257,24 @@ func TestACellThatAnEarlierFaultHasHiddenRunsAgain(t *testing.T) {
 	}
 	wantCauses(t, r, "keeps-working: GET unit is no longer sent")
 	wantResets(t, r.Coverage.Matrix, "user:passed role:failed price:passed stock:passed tax:passed unit:passed poll:passed")
+}
+
+func TestARequestThatNeedsIdleTimeGetsItsFault(t *testing.T) {
+	r := runBatch(t, stocked(t, "expires"), matrix.Control{})
+	wantResets(t, r.Coverage.Matrix, "login:passed user:passed role:passed price:passed stock:passed tax:passed unit:passed poll:passed")
+}
+
+func TestOutagesAreShortIfACallerRetriesWithoutAPause(t *testing.T) {
+	for argument, want := range map[string]bool{"spins": true, "waits": false} {
+		test := stockedWith(t, "crash", argument)
+		r := runOutage(t, test)
+		sweep := hunt.Sweep{Totals: &hunt.Totals{}, Coverage: *r.Coverage}
+		test.Summarize(&sweep)
+		warns := strings.Contains(strings.Join(sweep.Totals.Summary, "\n"), "a retry loop without backoff")
+		if length := r.Plan.Faults[0].For; warns != want || (length < matrix.OutageLength) != want {
+			t.Errorf("%s: the outage takes %v, and the summary is %q", argument, length, sweep.Totals.Summary)
+		}
+	}
 }
 
 func TestALimitEndsABatchBetweenCellsWithItsChecks(t *testing.T) {
