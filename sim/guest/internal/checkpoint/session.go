@@ -51,6 +51,7 @@ type Session struct {
 	firstTape bool                // no earlier one leads to that of the writer
 	unsaved   time.Duration       // the cost of the operations since the latest snapshot
 	size      int                 // of that
+	stepSaves int                 // how many snapshots Step has made
 
 	ticksLeft int // of the operation that is being caught up; 0: none is
 }
@@ -178,13 +179,16 @@ func (s *Session) save(at position) bool {
 }
 
 // Step begins one, after the processes have waited for some time. Runs tend to differ first after a long wait, so after much
-// work that is a place for a snapshot.
+// work that is a place for a snapshot. The distance between them grows, or one long run would evict all boots from the cache.
 func (s *Session) Step(waited time.Duration) {
 	const long, much = 20 * time.Millisecond, 500 * time.Millisecond
-	due := waited >= long && s.unsaved >= much && s.worthSaving(s.unsaved/8)
+	unsaved := s.unsaved >> max(s.stepSaves-1, 0)
+	due := waited >= long && unsaved >= much && s.worthSaving(unsaved/8)
 	if s.recording && !s.playing && (due || s.cache.Eager && s.unsaved > 0) {
 		s.endTape()
-		if !s.save(s.position) {
+		if s.save(s.position) {
+			s.stepSaves++
+		} else {
 			s.unsaved /= 2 // it is tried again later
 		}
 	}
