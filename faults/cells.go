@@ -23,6 +23,8 @@ func (m Model) AllowsCell(column matrix.Column, server sim.NodeID, w *sim.World)
 		return stops && slices.Contains(m.crashModels(), sim.KeepAll)
 	case matrix.PowerLoss:
 		return stops && m.powerLoss() != sim.KeepAll
+	case matrix.FrozenPowerLoss:
+		return stops && m.powerLoss() != sim.KeepAll && m.Allows("freeze")
 	case matrix.Recreate:
 		return m.MaxDown > 0 && slices.Contains(m.recreatable(w), server)
 	case matrix.Partition:
@@ -69,7 +71,11 @@ func (p *planner) atServer(c *matrix.Cell) {
 	const instant, reboot = 100 * time.Millisecond, 2 * time.Second
 	down := func(least time.Duration) time.Duration { return max(least, p.model.MinDowntime) }
 	id := c.Servers[0]
-	if c.Aim != nil && c.Column != matrix.ResetOften && c.Column != matrix.RestartInOutage {
+	switch {
+	case c.Column == matrix.FrozenPowerLoss:
+		p.add(Freeze{On(id)}, c.Length)
+		p.wait(min(c.Length, p.longest) - grain)
+	case c.Aim != nil && c.Column != matrix.ResetOften && c.Column != matrix.RestartInOutage:
 		p.await(c.Aim)
 	}
 	held := len(p.entries)
@@ -78,7 +84,7 @@ func (p *planner) atServer(c *matrix.Cell) {
 		p.add(p.kill(id), down(c.Length))
 	case matrix.Crash:
 		p.add(p.kill(id), down(instant))
-	case matrix.PowerLoss:
+	case matrix.PowerLoss, matrix.FrozenPowerLoss:
 		p.add(Crash{Target: On(c.Servers...), Model: p.model.powerLoss()}, down(reboot))
 	case matrix.Recreate:
 		p.add(Recreate{On(id)}, down(reboot))

@@ -25,7 +25,6 @@ func Build(t Test) *Matrix {
 	resets := t.requestCells(Reset)
 	early := fitting(resets, firstResets)
 	ofRequests := slices.Concat(evenly(resets[:early]), evenly(resets[early:]))
-	first := len(evenly(resets[:early]))
 	for _, column := range RequestColumns[1:] {
 		ofRequests = append(ofRequests, evenly(t.requestCells(column))...)
 	}
@@ -33,7 +32,7 @@ func Build(t Test) *Matrix {
 	var requestWork, serverWork uint64
 	for len(ofRequests)+len(ofServers) > 0 {
 		queue, work := &ofServers, &serverWork
-		if len(ofServers) == 0 || len(m.Batches) < first || len(ofRequests) > 0 && requestWork <= serverWork {
+		if len(ofServers) == 0 || len(ofRequests) > 0 && requestWork <= serverWork {
 			queue, work = &ofRequests, &requestWork
 		}
 		batch := (*queue)[0]

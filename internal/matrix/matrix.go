@@ -43,6 +43,7 @@ const (
 	ResetAll        Column = "reset all"         // all connections to it are reset, and so is the next new one
 	ResetOften      Column = "reset often"       // one request to it is reset more often than most pools have connections
 	Partition       Column = "partition"         // its callers get no answer for longer than the known timeouts
+	FrozenPowerLoss Column = "frozen power loss" // it loses power with requests that TCP has acknowledged, so their callers get no error
 	Crash           Column = "crash"             // its process is killed, and restarts at once
 	LongOutage      Column = "long outage"       // it is away for longer than most programs retry
 )
@@ -50,11 +51,14 @@ const (
 // The columns in the order in which they run. The most productive come first.
 var (
 	RequestColumns = []Column{Reset, LostReply, Delay, CutReply}
-	ServerColumns  = []Column{Outage, PowerLoss, RestartInOutage, Recreate, ResetAll, ResetOften, Partition, Crash, LongOutage}
+	ServerColumns  = []Column{Outage, PowerLoss, RestartInOutage, Recreate, ResetAll, ResetOften, Partition, FrozenPowerLoss, Crash, LongOutage}
 )
 
 // OutageLength is that of the column Outage. Each task with a period of a minute runs into it.
 const OutageLength = 70 * time.Second
+
+// freezeLength is that of the column FrozenPowerLoss. Each task with a period of five seconds runs into it.
+const freezeLength = 6 * time.Second
 
 // A Cell is one fault at one place.
 type Cell struct {
@@ -205,6 +209,10 @@ func (t *Test) serverCell(id sim.NodeID, column Column) (c Cell, has bool) {
 			c.Work += t.Boot[callee]
 		}
 		return c, len(c.Callees) > 0
+	case FrozenPowerLoss:
+		c.Length = freezeLength
+		c.Work += t.restart(id)
+		return c, isBackend
 	case PowerLoss, Recreate, Crash:
 		c.Work += t.restart(id)
 		return c, true

@@ -43,9 +43,9 @@ func TestEachCellHasOneSeed(t *testing.T) {
 		}
 	}
 	want := "outage of db, power loss of all servers, power loss of db, power loss of web, restart in outage of web, reset all of db, reset often of db, " +
-		"partition of db, crash of db, crash of web, long outage of db"
+		"partition of db, frozen power loss of db, crash of db, crash of web, long outage of db"
 	if got := strings.Join(ofServers, ", "); got != want || len(seen) != 400+len(ofServers) {
-		t.Errorf("got %d cells, and for servers\n%s\nwant 411, and\n%s", len(seen), got, want)
+		t.Errorf("got %d cells, and for servers\n%s\nwant 412, and\n%s", len(seen), got, want)
 	}
 }
 
@@ -100,7 +100,7 @@ func TestReportsAddUpInAnyOrder(t *testing.T) {
 	}
 	got := strings.Join(sum.Lines(), "\n")
 	for _, want := range []string{
-		"3 of 20 cells are done: reset 2/3, lost reply 0/2", "failed: outage of db", "never struck: reset at web → db:5432 SELECT 1", "16 left, in seeds 2-",
+		"3 of 21 cells are done: reset 2/3, lost reply 0/2", "failed: outage of db", "never struck: reset at web → db:5432 SELECT 1", "17 left, in seeds 2-",
 	} {
 		if !strings.Contains(got, want) {
 			t.Errorf("%q is not in:\n%s", want, got)

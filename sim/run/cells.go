@@ -31,9 +31,9 @@ type playedCell struct {
 	recovery.Episode
 }
 
-// struck reports whether its fault has had an effect. For a server, the delay that keeps a request under way does not count.
+// struck reports whether its fault has had an effect. For a server, the delay or freeze that keeps a request under way does not count.
 func (p playedCell) struck() bool {
-	return slices.ContainsFunc(p.Kinds, func(kind string) bool { return p.Site != nil || kind != "hold_connection" })
+	return slices.ContainsFunc(p.Kinds, func(kind string) bool { return p.Site != nil || kind != "hold_connection" && kind != "freeze" })
 }
 
 // mostJoined bounds the requests that join one attempt, as a service may have names that never repeat.

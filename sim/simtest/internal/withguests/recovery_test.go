@@ -5,6 +5,7 @@ package withguests
 import (
 	"errors"
 	"fmt"
+	"net"
 	"net/http"
 	"os"
 	"slices"
@@ -55,6 +56,9 @@ var gateway = guest.Func(func() {
 	timeout := time.Second
 	if has("waits") {
 		timeout = 0
+	}
+	if has("no-keepalive") {
+		http.DefaultTransport = &http.Transport{DialContext: (&net.Dialer{KeepAlive: -1}).DialContext}
 	}
 	period := time.Second
 	switch {
@@ -298,6 +302,13 @@ func TestAFailureOfTheRunThatLearnsLeavesTheSeedsTheirFaults(t *testing.T) {
 func TestASlowAnswerMissesADeadline(t *testing.T) {
 	strict := gated(t, true, func(c *simtest.Config) { c.Quiet = 2 * time.Second }, "dawdles")
 	runOutage(t, strict, "recovers: the probe does not end")
+}
+
+func TestAFrozenPowerLossStopsOnlyACallerWithoutKeepAlive(t *testing.T) {
+	careful, careless := gated(t, true, nil, "waits"), gated(t, true, nil, "waits", "no-keepalive")
+	runSeed(t, careful, seedWith(matrix.FrozenPowerLoss, careful))
+	r := runSeed(t, careless, seedWith(matrix.FrozenPowerLoss, careless), "keeps-working: GET poll is no longer sent")
+	check(t, strings.Join(r.Coverage.Lines(), "\n"), "failed: frozen power loss of registry")
 }
 
 func TestAStoppedPollIsTold(t *testing.T) {
