@@ -110,7 +110,7 @@ four *planners*:
 - The *patterns* planner repeats a few related faults throughout a run, such as a crash during a sync, or many delayed messages.
 - The *episodes* planner aims a fault at one kind of request, and waits for the service to recover before the next.
 
-Hunts and ~simtest.Standard~ use the first three, and [episodes](runs.md#episodes) for guests whose recovery they check. Most seeds of a test that has only a probe have episodes.
+Hunts and ~simtest.Standard~ use the first three, and [episodes](runs.md#episodes) for guests whose recovery they check. A test that has only a probe begins with a [fault matrix](runs.md#the-fault-matrix).
 A plain ~faults.Model~ has only the timed planner, unless it sets ~Scenes~ and ~Patterns~.
 A seed that gets its faults from a script, or from a scenario's [~Outages~](testing.md#randomized-configuration), uses no planner.
 
@@ -138,12 +138,13 @@ The clients always finish their work. One in eight of the seeds without rounds i
 ### Themes
 
 A test of [guests](guests.md) has time for few seeds. If they talk over TCP, each seed takes the next *recipe* of a table, which has the most productive ones first.
+With only a probe, row 1 follows the last seed of the [fault matrix](runs.md#the-fault-matrix).
 A recipe is a series of [episodes](runs.md#episodes) or a *theme*: one sort of trouble for the whole fault phase. Servers are *replicas* if three or more run one program and talk to each other.
 
 {schedule}
 
 The summary of a single seed has a line ~recipe~, and ~coverage.recipes~ in JSON counts the runs of each. A PASS lists those that no seed has reached as ~not tested~.
-The [default budget](runs.md#what-a-seed-costs) gives a real application only a few seeds, or one. For more, run ~simctl test --seeds 1-12~, or set ~SIM_SEEDS~ for a Go test.
+The [default budget](runs.md#what-a-seed-costs) gives a real application only a few seeds, or one. For more, run ~simctl test --seeds 1-30~, or set ~SIM_SEEDS~ for a Go test.
 
 - Later rounds repeat the themes in order, and take the other series of episodes in turn. They draw [the age and the faults at the first boot](runs.md#when-the-clients-begin) at random.
 - A row with episodes has a theme instead if the load cannot run again. A theme whose faults the test does not allow becomes ~random patterns~.

@@ -7,7 +7,7 @@ import "distsim/internal/guests"
 // reset. If the packet is a reply, the server has done the work and the client cannot know it.
 //
 // With Truncate, the first half of the packet arrives, and its receiver then sees an orderly close, as if the sender had
-// died while writing. Of an HTTP/1 response, the header arrives with half of the body in that packet.
+// died while writing. Of an HTTP/1 response with a body, the header arrives with half of the body in that packet.
 //
 // The fault lasts while it waits for its packet, and is over once it has one. With All it waits for none: it resets
 // all established connections between From and To at once, in either direction, including idle ones such as

@@ -36,7 +36,7 @@ func (l CPULimit) String() string {
 	return fmt.Sprintf("the budget of %v of CPU time", l.Time)
 }
 
-// A Budget says how long a hunt goes on. It decides only how many seeds run, never what a seed does.
+// A Budget says how long a hunt goes on. It decides only how many seeds or cells run, never what one does.
 type Budget struct {
 	CPU      CPULimit
 	Until    time.Time     // zero: no limit

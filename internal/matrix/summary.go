@@ -41,7 +41,7 @@ func (r *Report) Progress() string {
 func (r *Report) Rest() string {
 	left := r.With(Left)
 	if len(left) == 0 {
-		return "none is left, which is no proof: each cell had one fault at one moment; later seeds combine faults at random"
+		return "none is left, which is no proof: a cell has one fault at one moment; later seeds combine faults at random"
 	}
 	cost := time.Duration(float64(Cost(left)) * cmp.Or(r.Slowdown, 1))
 	return fmt.Sprintf("%d left, in %s; they take about %v of CPU time", len(left), SeedsOf(left), Roughly(cost))

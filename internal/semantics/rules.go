@@ -209,7 +209,7 @@ const (
 
 	// CoprimePeriods: seeds that wait although idle time is expensive, and seeds with faults at the first boot
 	//  - before: are one in eight each
-	//  - since: have periods that are independent of each other
+	//  - since: are chosen independently of each other
 	CoprimePeriods Rule = 3
 
 	// FileSystems: the file system of a standard test

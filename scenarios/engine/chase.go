@@ -27,6 +27,10 @@ type chase struct {
 	err    error         // why a seed could not be run, which ends the hunt
 	spent  time.Duration // of Options.CPU
 
+	// wholeSeeds is the state before the first seed that was stopped between its cells, so that a resumed hunt runs that again.
+	// It is nil if there is no such seed, or if it would lose a failure.
+	wholeSeeds *HuntState
+
 	start  time.Time
 	before time.Duration // what the hunt had taken when it was resumed
 
@@ -95,7 +99,7 @@ func (c *chase) runHere(ctx context.Context, interrupted <-chan struct{}) {
 	l.Step = h.Simctl.Shard.Step()
 	l.From, l.To, l.Workers = h.From+c.rep.Ran*l.Step, h.To, h.Workers
 	l.Worker, l.Enter = c.worker, c.enter
-	limits := c.newLimits()
+	limits := c.newLimits(interrupted)
 	if limits.cpu != nil {
 		l.Enough = limits.enough
 	}
@@ -131,6 +135,13 @@ func (c *chase) worker() func(uint64) (outcome, error) {
 
 // enter adds the next seed to the report, and reports whether the hunt goes on.
 func (c *chase) enter(_ uint64, o outcome) (more bool) {
+	switch {
+	case o.failure != nil:
+		c.wholeSeeds = nil
+	case o.partial && c.wholeSeeds == nil:
+		state := c.encodeState(false)
+		c.wholeSeeds = &state
+	}
 	c.rep.enter(o)
 	c.keepFirst(o)
 	if o.failure != nil && o.failure.hangsForGood() {

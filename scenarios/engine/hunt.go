@@ -59,6 +59,8 @@ type Hunt struct {
 
 // outcome is what the hunt keeps of one run.
 type outcome struct {
+	partial bool // it was stopped between two cells or episodes
+
 	seed   uint64
 	hash   uint64
 	report *Report
@@ -189,6 +191,7 @@ func (h *Hunt) outcomeOf(seed uint64, ran *Run) (o outcome, err error) {
 	}
 	if h.Scenario.Test != nil {
 		o.totals = hunt.TotalsOf(ran.Result)
+		o.partial = ran.Result.Coverage != nil && len(ran.Result.Coverage.Partial) > 0
 	}
 	p, broken := o.report.Violated()
 	if broken {

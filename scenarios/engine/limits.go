@@ -17,10 +17,12 @@ type limits struct {
 	cpu     *hunt.Budget // nil: CPU time has no limit
 	until   time.Time    // of a test with a matrix; zero: no limit
 	reached bool
+
+	interrupted <-chan struct{}
 }
 
-func (c *chase) newLimits() *limits {
-	h, l := c.hunt, &limits{chase: c}
+func (c *chase) newLimits(interrupted <-chan struct{}) *limits {
+	h, l := c.hunt, &limits{chase: c, interrupted: interrupted}
 	meter := hunt.RealMeter
 	if h.hasMatrix() {
 		meter = hunt.LiveMeter
@@ -59,11 +61,17 @@ func (l *limits) enough() bool {
 	return l.reached
 }
 
-// betweenCells is enough for a worker, which does not hold the lock. It also stops a seed that no longer counts, as a lower one has failed.
+// betweenCells is enough for a worker, which does not hold the lock. It also stops a seed after Ctrl-C, or if a lower one has failed.
 func (l *limits) betweenCells(seed uint64) bool {
 	l.loop.Lock()
 	defer l.loop.Unlock()
-	return seed > l.loop.To || l.enough()
+	select {
+	case <-l.interrupted:
+		l.rep.Interrupted = true
+		return true
+	default:
+		return seed > l.loop.To || l.enough()
+	}
 }
 
 // reserve is the part of a limit that is kept for the last checks of a batch, and for the repetition of a seed.

@@ -79,6 +79,14 @@ func (c *chase) saving(done <-chan struct{}) {
 func (c *chase) state(over bool) HuntState {
 	c.loop.Lock()
 	defer c.loop.Unlock()
+	if c.wholeSeeds != nil {
+		return *c.wholeSeeds
+	}
+	return c.encodeState(over)
+}
+
+// encodeState needs the lock of the loop.
+func (c *chase) encodeState(over bool) HuntState {
 	k := huntData{Report: *c.rep, Build: c.build, Seed: c.buildSeed, SpentNS: int64(c.spent), Promise: c.rep.promise}
 	k.Report.WallNS = int64(c.wall())
 	for i := range c.rep.Measures {
@@ -136,6 +144,7 @@ func (c *chase) resume(from *HuntState) error {
 	r.setKnown(r.Known, h.Simctl.Known)
 	if r.Test != nil {
 		r.Test.Plans = h.Simctl.Plans
+		r.Test.StoppedBy, r.Interrupted = "", false
 	}
 	*c.rep = *r
 	c.spent = time.Duration(k.SpentNS)
@@ -182,6 +191,9 @@ func (h *Hunt) Again(x *Failure) error {
 	o, _, err := h.try(nil, x.Seed)
 	if err == nil && h.OtherBuild && !o.reproduces(x) {
 		err = fmt.Errorf("seed %d runs differently in this build; use the program that began the hunt", x.Seed)
+	}
+	if err == nil && h.hasMatrix() && o.failure == nil {
+		err = fmt.Errorf("seed %d failed when it was stopped early, but passes with all its cells; replay its plan instead", x.Seed)
 	}
 	if err == nil {
 		x.Plan, x.Report = o.plan, o.report

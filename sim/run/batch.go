@@ -10,7 +10,7 @@ import (
 
 // A seed of the fault matrix has a batch of cells. One run plays them all, with checks only at its end, since lasting damage
 // still shows then. If that run fails, runs with fewer cells look for the one fault that suffices. So the seed's result
-// is that of a run whose plan has only this fault, and needs no shrinking.
+// is that of a run whose plan has only this fault.
 
 // A batchRun is the runs of one such seed.
 type batchRun struct {
@@ -127,6 +127,7 @@ func (b *batchRun) play(cells []matrix.Cell, reason string) (left []matrix.Cell)
 		return nil
 	}
 	state := &dense.last.batch
+	b.joinedBefore = state.joined
 	for _, c := range slices.Concat(state.repeatable(), state.todo) {
 		b.enter(c, matrix.Left, "")
 	}
@@ -142,6 +143,9 @@ func (b *batchRun) play(cells []matrix.Cell, reason string) (left []matrix.Cell)
 	confirmed := b.confirm(dense)
 	switch {
 	case confirmed == nil:
+		if !state.suspect { // the failure stands, with all its faults
+			b.fail(dense)
+		}
 		return nil
 	case !confirmed.fails(): // the service was only late
 		return append(b.pass(confirmed), state.todo...)
@@ -217,6 +221,7 @@ func (b *batchRun) fail(t *Trial) {
 // skipNeighbours follows a failure whose cause is confirmed already. One defect fails many cells in a row, so each further
 // such failure skips twice as many.
 func (b *batchRun) skipNeighbours(state *cellState, findings []Finding, cause matrix.Cause) (left []matrix.Cell) {
+	const mostDoublings = 8 // no batch has so many cells
 	settled := state.suspects(findings)[:1]
 	b.enter(settled[0].Cell, matrix.Suspect, cause)
 	next := state.unreached()
@@ -224,7 +229,7 @@ func (b *batchRun) skipNeighbours(state *cellState, findings []Finding, cause ma
 		b.enter(c, matrix.Skipped, "")
 		settled = append(settled, playedCell{Cell: c})
 	}
-	b.repeats++
+	b.repeats = min(b.repeats+1, mostDoublings)
 	return state.without(settled)
 }
 

@@ -20,7 +20,7 @@ type cellState struct {
 	inQuick     bool         // it has failed before the checks that need idle time
 
 	seen   map[sites.Use]bool // the requests so far, without their times and contexts
-	joined int                // requests
+	joined []sites.Use        // the requests that have joined the matrix in this seed
 }
 
 // A playedCell has been an episode.
@@ -36,7 +36,7 @@ func (p playedCell) struck() bool {
 	return slices.ContainsFunc(p.Kinds, func(kind string) bool { return p.Site != nil || kind != "hold_connection" && kind != "freeze" })
 }
 
-// mostJoined bounds the requests that join one attempt, as a service may have names that never repeat.
+// mostJoined bounds the requests that join in one seed, as a service may have names that never repeat.
 const mostJoined = 4
 
 // beginCells follows the building of the world.
@@ -44,7 +44,7 @@ func (t *attempt) beginCells() {
 	if t.cells == nil {
 		return
 	}
-	t.batch = cellState{todo: slices.Clone(t.cells), seen: map[sites.Use]bool{}}
+	t.batch = cellState{todo: slices.Clone(t.cells), seen: map[sites.Use]bool{}, joined: slices.Clone(t.joinedBefore)}
 	sites.Of(t.world).Listen(t.noteRequest)
 }
 
@@ -60,8 +60,11 @@ func (t *attempt) noteRequest(s sites.Sent) {
 		return
 	}
 	b.seen[key] = true
-	if cause != nil && cause.After == nil && !cause.prelude && t.joins && b.joined < mostJoined && !t.system.Matrix.Has(s.Use) {
-		b.joined++
+	if !t.joins || len(b.joined) >= mostJoined || slices.Contains(b.joined, key) {
+		return
+	}
+	if cause != nil && cause.After == nil && !cause.prelude && !t.system.Matrix.Has(s.Use) {
+		b.joined = append(b.joined, key)
 		b.todo = append(b.todo, t.system.Matrix.Join(s.Use, cause.Cell)...)
 	}
 }

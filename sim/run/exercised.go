@@ -55,7 +55,7 @@ func (c *Coverage) Lines() []string {
 	}
 	add("matrix", c.Matrix.Lines()...)
 	for _, seed := range c.Partial {
-		add("", fmt.Sprintf("the limit has ended seed %d early, after the checks of its faults so far", seed))
+		add("", fmt.Sprintf("seed %d was stopped early, after the checks of its faults so far", seed))
 	}
 	if c.Episodes > 0 && c.Matrix == nil {
 		add("episodes", phrase.Thousands(c.Episodes)+", each with its own load, faults and checks of recovery")

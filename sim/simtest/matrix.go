@@ -66,7 +66,8 @@ func nameCauses(r *run.Result) (names []matrix.Cause) {
 // control is how a test steers the batches of its fault matrix. A known cause must not keep the other cells from running.
 func (r *runner) control(a attempt) matrix.Control {
 	c := matrix.Control{GoesOn: r.ledger.keepGoing || len(r.ledger.known) > 0}
-	if a.swept && r.budget != nil && r.cfg.Probe != nil && !r.cfg.Parallel {
+	needsWholeSeeds := r.cfg.Parallel || r.ledger.keepGoing // the latter runs a failing seed again by its number
+	if a.swept && r.budget != nil && !needsWholeSeeds {
 		c.Stop = func() bool { return r.budget.After(hunt.WorkTime(r.seen.Work), r.seen.awaitsDemand()) != hunt.GoesOn }
 	}
 	return c

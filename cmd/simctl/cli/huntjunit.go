@@ -27,10 +27,15 @@ func (a *app) writeJUnit(s *subject.Subject, rep *scenarios.HuntReport, v verdic
 		whole.Action = gotest.Fail
 	}
 	suite := gotest.Result{Name: s.Label, Action: whole.Action, Elapsed: whole.Elapsed, Tests: []gotest.Result{whole}}
+	addCause := func(name string, x *scenarios.Failure) {
+		suite.Tests = append(suite.Tests, gotest.Result{Name: printable(name), Action: gotest.Fail, Message: "seed " + failureLine(*x),
+			Output: escape.Text(t.summaries[x] + strings.Join(a.nextSteps(rep, x), "\n"))})
+	}
 	for _, c := range rep.Causes {
-		x := failure.SmallestOf(rep, c)
-		suite.Tests = append(suite.Tests, gotest.Result{Name: printable(c.Name), Action: gotest.Fail, Message: "seed " + failureLine(*x),
-			Output: escape.Text(t.summaries[x.Seed] + strings.Join(a.nextSteps(rep, x), "\n"))})
+		addCause(c.Name, failure.SmallestOf(rep, c))
+	}
+	for _, x := range failure.FurtherCauses(rep) {
+		addCause(x.Cause, x)
 	}
 	for _, p := range failedPlans(rep) {
 		suite.Tests = append(suite.Tests, gotest.Result{Name: printable(p.File), Action: gotest.Fail, Message: oneLine(p.Detail),

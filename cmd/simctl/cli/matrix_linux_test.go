@@ -97,7 +97,7 @@ func TestTwoShardsGiveTheCellsAndCausesOfOneCommand(t *testing.T) {
 func TestALimitEndsTheMatrixAfterOneCell(t *testing.T) {
 	in := inRelayProject(t)
 	for _, limit := range []string{"--cpu-time", "--for"} {
-		in.prints("test -j 1 "+limit+" 1ms", 0, "PASS, no violations in seed 1, 1 of ", "the limit has ended seed 1 early", "left, in seeds 1-")
+		in.prints("test -j 1 "+limit+" 1ms", 0, "PASS, no violations in seed 1, 1 of ", "seed 1 was stopped early", "left, in seeds 1-")
 	}
 	in.write("idle.json", in.run("test", "--shard", "99/99", "--json").stdout)
 	in.prints("merge idle.json", 3, "INCONCLUSIVE")

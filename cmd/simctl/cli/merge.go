@@ -73,6 +73,9 @@ func (a *app) reportMerged(rep *scenarios.HuntReport, f *huntFlags) error {
 			a.out.printf("\n%s\n", strings.Join(findings, "\n"))
 		}
 		var facts []fact
+		if len(lacking) > 0 {
+			facts = append(facts, fact{"missing", "the report of shard " + strings.Join(lacking, ", ")})
+		}
 		for _, k := range rep.Known {
 			facts = append(facts, fact{"known", fmt.Sprintf("%s, in %s", printable(k.Name), amount(k.Count, "seed"))})
 		}
@@ -80,10 +83,8 @@ func (a *app) reportMerged(rep *scenarios.HuntReport, f *huntFlags) error {
 			facts = append(facts, fact{"not tested", printable(line)})
 		}
 		a.showStatistics(rep, v, f, mapped(rep.Coverage.Lines(), printable), facts)
-		for _, c := range rep.Causes {
-			if x := failure.SmallestOf(rep, c); x.Artifact != "" {
-				a.out.printf("\nreplay: %s\n", printable(a.env.Replay(x.Artifact)))
-			}
+		for _, plan := range failure.PlanOfEachCause(rep) {
+			a.out.printf("\nreplay: %s\n", printable(a.env.Replay(plan)))
 		}
 	})
 }

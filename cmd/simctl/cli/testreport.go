@@ -22,10 +22,10 @@ import (
 
 // A testReport is what the report on a hunt has more if the subject is a Compose project.
 type testReport struct {
-	lines     []string          // of the summary, with their labels
-	summaries map[uint64]string // of failures, by seed
-	plans     []string          // on the saved plans that fail or are undecided
-	logs      string            // of a test that fails without any fault
+	lines     []string // of the summary, with their labels
+	summaries map[*scenarios.Failure]string
+	plans     []string // on the saved plans that fail or are undecided
+	logs      string   // of a test that fails without any fault
 }
 
 // describeTest runs one failure of each cause again for its summary, if there is text to write. It returns nil for the
@@ -35,7 +35,7 @@ func (a *app) describeTest(plans *failure.Finds, rep *scenarios.HuntReport, f *h
 		return nil, nil
 	}
 	s, test := plans.Subject, plans.Hunt.Scenario.Test
-	t := &testReport{lines: rep.Test.Summary, summaries: map[uint64]string{}}
+	t := &testReport{lines: rep.Test.Summary, summaries: map[*scenarios.Failure]string{}}
 	if a.verbose {
 		t.lines = append(t.lines, rep.Coverage.Attempts.Lines()...)
 	}
@@ -81,9 +81,9 @@ func (a *app) describeTest(plans *failure.Finds, rep *scenarios.HuntReport, f *h
 			continue
 		}
 		if x.Small != nil {
-			t.summaries[x.Seed] = fmt.Sprintf("Seed %d, shrunk to %v:\n", x.Seed, x.Small.Size)
+			t.summaries[x] = fmt.Sprintf("Seed %d, shrunk to %v:\n", x.Seed, x.Small.Size)
 		}
-		t.summaries[x.Seed] += test.Report(r.Result, p.Plan.Expect)
+		t.summaries[x] += test.Report(r.Result, p.Plan.Expect)
 	}
 	return t, nil
 }
@@ -193,7 +193,10 @@ func (a *app) showTest(t *testReport, rep *scenarios.HuntReport, v verdict, f *h
 		paragraph(strings.Join(huntFindings(rep, v.word(), named), "\n"))
 	}
 	for _, c := range rep.Causes {
-		paragraph(t.summaries[c.Smallest])
+		paragraph(t.summaries[failure.SmallestOf(rep, c)])
+	}
+	for _, x := range failure.FurtherCauses(rep) {
+		paragraph(t.summaries[x])
 	}
 	paragraph(t.logs)
 	if rep.Test.WithoutFaults {

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"slices"
+	"strings"
 
 	"distsim/internal/hunt"
 	"distsim/internal/matrix"
@@ -95,12 +96,60 @@ func addTotals(sum, rep *scenarios.HuntReport) {
 	t.StoppedBy = cmp.Or(t.StoppedBy, other.StoppedBy)
 	t.WithoutFaults = t.WithoutFaults || other.WithoutFaults
 	t.Unrepeated = t.Unrepeated && other.Unrepeated
-	t.NotTested = slices.DeleteFunc(t.NotTested, func(line string) bool { return rep.Ran > 0 && !slices.Contains(other.NotTested, line) })
+	switch {
+	case sum.Ran == 0:
+		t.NotTested = other.NotTested
+	case rep.Ran > 0:
+		t.NotTested = commonLines(t.NotTested, other.NotTested)
+	}
 	for _, plan := range other.Plans {
 		if !slices.Contains(t.Plans, plan) {
 			t.Plans = append(t.Plans, plan)
 		}
 	}
+}
+
+// commonLines returns the lines that both have. Of two lists with one label, as in "label: a, b", it keeps the common items.
+func commonLines(lines, others []string) (common []string) {
+	for _, line := range lines {
+		label, list, _ := strings.Cut(line, ": ")
+		label += ": "
+		i := slices.IndexFunc(others, func(other string) bool { return strings.HasPrefix(other, label) })
+		switch {
+		case slices.Contains(others, line):
+			common = append(common, line)
+		case i >= 0:
+			theirs := strings.Split(others[i][len(label):], ", ")
+			items := slices.DeleteFunc(strings.Split(list, ", "), func(item string) bool { return !slices.Contains(theirs, item) })
+			if len(items) > 0 {
+				common = append(common, label+strings.Join(items, ", "))
+			}
+		}
+	}
+	return common
+}
+
+// PlanOfEachCause lists a file for each cause of a report that was read from JSON.
+func PlanOfEachCause(rep *scenarios.HuntReport) (plans []string) {
+	seen := map[string]bool{}
+	for _, k := range rep.Known {
+		seen[k.Name] = true
+	}
+	add := func(cause, plan string) {
+		if plan != "" && !seen[cause] && !slices.Contains(plans, plan) {
+			seen[cause] = true
+			plans = append(plans, plan)
+		}
+	}
+	for _, c := range rep.Causes {
+		add(c.NarrowName, SmallestOf(rep, c).Artifact)
+	}
+	if m := rep.Coverage.Matrix; m != nil {
+		for _, e := range m.Cells {
+			add(e.Cause, e.Plan)
+		}
+	}
+	return plans
 }
 
 func addKnown(sum *scenarios.HuntReport, all []scenarios.KnownCause) {

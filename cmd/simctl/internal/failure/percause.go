@@ -33,6 +33,7 @@ func representatives(rep *scenarios.HuntReport) []*scenarios.Failure {
 	for _, c := range rep.Causes[:min(len(rep.Causes), maxCauses)] {
 		runs = append(runs, SmallestOf(rep, c))
 	}
+	runs = append(runs, FurtherCauses(rep)...)
 	for i := range rep.Seen {
 		runs = append(runs, &rep.Seen[i])
 	}
@@ -59,9 +60,7 @@ func (f *Finds) Selected(rep *scenarios.HuntReport) []*scenarios.Failure {
 // Interrupted, it lists those that it has. One worker at a time calls progress.
 func (f *Finds) ProcessAll(ctx context.Context, rep *scenarios.HuntReport, shrink bool, workers int, progress func(done uint64)) error {
 	all := f.Selected(rep)
-	if f.HTML != "" {
-		all = append(all, FurtherCauses(rep)...)
-	}
+	causes := len(rep.Causes) + len(FurtherCauses(rep)) + len(rep.Known)
 	entries, done := make([]page.Entry, len(all)), uint64(0)
 	var g errgroup.Group
 	g.SetLimit(workers)
@@ -71,7 +70,7 @@ func (f *Finds) ProcessAll(ctx context.Context, rep *scenarios.HuntReport, shrin
 				return nil
 			}
 			o := Options{Shrink: shrink, Search: reduce.Options{Width: workers / len(all)}}
-			if len(rep.Causes)+len(rep.Known) > 1 && !f.Hunt.OtherBuild { // it could shrink to another
+			if causes > 1 && !f.Hunt.OtherBuild { // it could shrink to another
 				o.Cause = x.Names().Narrow
 			}
 			entries[i], err = f.entry(ctx, x, o)

@@ -32,15 +32,23 @@ func (p *packet) Resets() (onward, back guests.Segment) {
 }
 
 // Truncated implements guests.Segment. It keeps the header of an HTTP/1 response, without which a client would not even read the body.
+// It cuts a header that announces no body.
 func (p *packet) Truncated() guests.Segment {
 	const headerEnd = "\r\n\r\n"
 	whole := 0
-	if i := bytes.Index(p.data, []byte(headerEnd)); i >= 0 && bytes.HasPrefix(p.data, []byte("HTTP/1")) {
+	if i := bytes.Index(p.data, []byte(headerEnd)); i >= 0 && bytes.HasPrefix(p.data, []byte("HTTP/1")) && announcesBody(p.data[:i+len(headerEnd)]) {
 		whole = i + len(headerEnd)
 	}
 	short := *p
 	short.data, short.last, short.aside = p.data[:(whole+len(p.data))/2], true, asideOf(byFault{})
 	return &short
+}
+
+// announcesBody reports whether the header of an HTTP/1 response lets a body follow.
+func announcesBody(header []byte) bool {
+	status, fields, _ := bytes.Cut(bytes.ToLower(header), []byte("\r"))
+	empty := bytes.Contains(status, []byte(" 204")) || bytes.Contains(status, []byte(" 304"))
+	return !empty && !bytes.Contains(fields, []byte("\ncontent-length: 0\r"))
 }
 
 // Acknowledgement implements guests.Segment. It covers all earlier segments, and the window never closes.

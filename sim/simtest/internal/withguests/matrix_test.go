@@ -250,6 +250,39 @@ func TestARequestThatFirstAppearsAfterAFaultJoinsTheMatrix(t *testing.T) {
 	check(t, failed[0].Row+" after "+failed[0].After, "GET /complaint after reset at clerk → depot:80 GET /stock")
 }
 
+func TestARequestJoinsOnlyOnceInASeed(t *testing.T) {
+	r := runBatch(t, stocked(t, "stock=reports"), matrix.Control{GoesOn: true})
+	wantResets(t, r.Coverage.Matrix, "user:passed role:passed price:passed stock:passed tax:passed unit:passed poll:passed complaint:failed")
+}
+
+func TestALimitLeavesTheSeedsOfClientsWhole(t *testing.T) {
+	const withEpisodes = 4
+	test, plan := gated(t, false, nil), faults.Plan{Version: faults.Version, Seed: withEpisodes}
+	limited, err := test.Run(plan, run.Options{Cells: matrix.Control{Stop: func() bool { return true }}})
+	if err != nil || limited.Coverage.Episodes < 2 {
+		t.Errorf("the seed has ended after its first episode, or with the error %v", err)
+	}
+}
+
+func TestAResumedHuntRunsAStoppedBatchAgain(t *testing.T) {
+	test := stocked(t, "tax=jams")
+	var state *engine.HuntState
+	for _, c := range []struct {
+		limit    time.Duration
+		failures int
+	}{{time.Nanosecond, 0}, {0, 1}} {
+		h := engine.Hunt{Scenario: &engine.Scenario{Name: "stocked", Test: test, Elsewhere: test.Run}, From: 1, To: 1, Resume: state}
+		h.Save = func(s engine.HuntState) { state = &s }
+		if _, err := h.Prepare(t.Context(), "stocked", hunt.Options{CPU: hunt.CPULimit{Time: c.limit}, Notef: t.Logf}); err != nil {
+			t.Fatal(err)
+		}
+		rep, err := h.Run(t.Context())
+		if err != nil || len(rep.Failures) != c.failures || state == nil {
+			t.Fatalf("with the limit %v, got %+v and the error %v", c.limit, rep, err)
+		}
+	}
+}
+
 func TestACellThatAnEarlierFaultHasHiddenRunsAgain(t *testing.T) {
 	r, err := stocked(t, "role=diverts").Run(faults.Plan{Version: faults.Version, Seed: 1}, run.Options{Cells: matrix.Control{GoesOn: true}})
 	if err != nil {
@@ -286,7 +319,7 @@ func TestALimitEndsABatchBetweenCellsWithItsChecks(t *testing.T) {
 	}
 	r := runBatch(t, stocked(t), stopAfter(2))
 	wantResets(t, r.Coverage.Matrix, "user:passed role:passed price:left stock:left tax:left unit:left poll:left")
-	check(t, strings.Join(r.Coverage.Lines(), "\n"), "2 of 23 cells are done", "21 left, in seeds 1-4", "the limit has ended seed 1 early")
+	check(t, strings.Join(r.Coverage.Lines(), "\n"), "2 of 23 cells are done", "21 left, in seeds 1-4", "seed 1 was stopped early")
 	wantCauses(t, runBatch(t, stocked(t, "role=mutes"), stopAfter(2)), "keeps-working: GET poll is no longer sent")
 }
 
