@@ -113,9 +113,13 @@ func (m *Matrix) Batch(seed uint64) []Cell {
 	return m.Batches[seed-1]
 }
 
-// Has reports whether some row has a request, or one that differs from it only in its values.
-func (m *Matrix) Has(u sites.Use) bool {
-	return slices.ContainsFunc(m.test.Baseline.Sites, func(s sites.Site) bool {
+// IsNew reports whether only a fault can have caused a request: the baseline has none that differs from it only in its values.
+// A commit is never new, as its name depends on the statement before it.
+func (m *Matrix) IsNew(u sites.Use) bool {
+	if u.IsCommit() || slices.Contains(m.test.Baseline.Rare, u.Target()) {
+		return false
+	}
+	return !slices.ContainsFunc(m.test.Baseline.Sites, func(s sites.Site) bool {
 		pattern := s.Request
 		s.Request, s.Except, s.During = u.Name, nil, ""
 		return s.Selects(u) && sites.Resembles(pattern, u.Name)

@@ -84,6 +84,19 @@ func TestTheCostOfTheRestFollowsTheMachine(t *testing.T) {
 	}
 }
 
+func TestOnlyARequestThatTheBaselineLacksIsNew(t *testing.T) {
+	use := func(name string) sites.Use {
+		return sites.Use{At: 1, From: sim.Server(1), To: sim.Server(2), Type: "tcp:5432", Name: name}
+	}
+	test := shop(1, 1_000_000)
+	test.Baseline.Rare = sites.Rare([]sites.Use{use("SELECT 0"), use("CREATE INDEX")}, test.Baseline.Sites)
+	for name, want := range map[string]bool{"SELECT 0": false, "CREATE INDEX": false, "COMMIT after SELECT 0": false, "INSERT INTO errors": true} {
+		if got := Build(test).IsNew(use(name)); got != want {
+			t.Errorf("%s is new: %v, want %v", name, got, want)
+		}
+	}
+}
+
 func TestReportsAddUpInAnyOrder(t *testing.T) {
 	m := Build(shop(2, 1_000_000))
 	first, second := m.Report(), m.Report()

@@ -45,6 +45,7 @@ type Baseline struct {
 
 	// Of a probe, for the fault matrix.
 	Sites   []sites.Site
+	Rare    []sites.Use  // the requests without a site, such as those of a migration; see sites.Rare
 	Servers []sim.NodeID // without the jobs that have completed
 	Names   map[sim.NodeID]string
 

@@ -69,6 +69,21 @@ func Learn(uses []Use, s Schedule) []Site {
 	return s.learn(uses)
 }
 
+// Rare lists the requests of servers that no site selects, each once, and as their Target.
+func Rare(uses []Use, all []Site) (rare []Use) {
+	seen := map[Use]bool{}
+	for _, u := range uses {
+		if !u.From.IsServer() || seen[u.Target()] {
+			continue
+		}
+		seen[u.Target()] = true
+		if !slices.ContainsFunc(all, func(s Site) bool { return s.Selects(u) }) {
+			rare = append(rare, u.Target())
+		}
+	}
+	return rare
+}
+
 func (s Schedule) learn(uses []Use) (all []Site) {
 	uses = slices.DeleteFunc(slices.Clone(uses), func(u Use) bool { return u.At < s.Halves[0].From })
 	for _, link := range groupBy(uses, func(u Use) string { return s.Service(u.From) + " " + s.Service(u.To) + " " + u.Type }) {

@@ -11,6 +11,7 @@ package sites
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"distsim/internal/guests"
@@ -33,6 +34,15 @@ type Use struct {
 	Type     string // of its segments, such as tcp:5432
 	Name     string
 	During   string // InCall or InBackground
+}
+
+// Target is the request without its time, sender and context.
+func (u Use) Target() Use { return Use{To: u.To, Type: u.Type, Name: u.Name} }
+
+// IsCommit reports whether it is named after the request before it.
+func (u Use) IsCommit() bool {
+	name, _, _ := strings.Cut(u.Name, " ")
+	return isCommit(name)
 }
 
 // A Sent is a request that is leaving its node.

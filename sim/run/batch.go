@@ -252,7 +252,7 @@ func (b *cellState) suspects(findings []Finding) []playedCell {
 }
 
 // confirm returns a run that has had all the time for late work. That is one with a single cell if any of the likeliest
-// fails, or else one with as few as halving finds. It is nil if a run gives no verdict.
+// fails, or else one with as few as halving finds within the limit. It is nil if a run gives no verdict.
 func (b *batchRun) confirm(dense *Trial) *Trial {
 	const triedAlone = 3
 	state := &dense.last.batch
@@ -274,6 +274,10 @@ func (b *batchRun) confirm(dense *Trial) *Trial {
 	}
 	var smallest *Trial
 	for cells := cellsOf(state.own(true)); len(suspects) > triedAlone && len(cells) > 1; cells = cellsOf(smallest.last.batch.own(true)) {
+		b.stopped = b.stopped || b.opt.Cells.Stops()
+		if b.stopped {
+			break
+		}
 		const reason = "with half of the cells of a batch that has failed"
 		failed := branch(cells[len(cells)/2:], reason)
 		if failed == nil && b.broken == nil {

@@ -63,7 +63,7 @@ func (t *attempt) noteRequest(s sites.Sent) {
 	if !t.joins || len(b.joined) >= mostJoined || slices.Contains(b.joined, key) {
 		return
 	}
-	if cause != nil && cause.After == nil && !cause.prelude && !t.system.Matrix.Has(s.Use) {
+	if cause != nil && cause.After == nil && !cause.prelude && t.system.Matrix.IsNew(s.Use) {
 		b.joined = append(b.joined, key)
 		b.todo = append(b.todo, t.system.Matrix.Join(s.Use, cause.Cell)...)
 	}
@@ -127,7 +127,8 @@ func (t *attempt) notePlayed(e recovery.Episode) {
 }
 
 // isHasty reports whether a failure ends the attempt at once, since runs with fewer cells are going to confirm it.
-func (t *attempt) isHasty() bool { return t.hasty && len(t.batch.repeatable()) > 1 }
+// A failure of the checks with idle time never does: it is often only late, and each such run is expensive.
+func (t *attempt) isHasty() bool { return t.hasty && t.batch.inQuick && len(t.batch.repeatable()) > 1 }
 
 // own lists the cells that have been played for their own sake, and whose faults have struck or have not.
 func (b *cellState) own(struck bool) []playedCell {

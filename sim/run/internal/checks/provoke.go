@@ -80,4 +80,5 @@ func (c *Checker) learnSites(b *recovery.Baseline, cycles [2]cycle) {
 		s.Idle[i] = sites.Span{From: x.idle.To - sim.Time(b.Idle/2), To: x.idle.To}
 	}
 	b.Sites = sites.Learn(c.uses, s)
+	b.Rare = sites.Rare(c.uses, b.Sites)
 }
