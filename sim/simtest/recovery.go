@@ -80,7 +80,7 @@ func (c Config) recoveryLimits() string {
 		fmt.Sprintf("idle servers were watched for %v at a time, so work with a period above %v can stop unnoticed", b.Idle, b.Idle/2),
 		fmt.Sprintf("after faults they are watched for as little as %v, so damage that shows later can go unnoticed", b.Wait()),
 	}
-	if c.Judge == nil {
+	if c.Judge == nil && c.Check == nil {
 		lines = append(lines, "without a checker, data that is lost, wrong or stored twice is noticed only if the load fails")
 	}
 	if b.Spins {
