@@ -157,7 +157,7 @@ func (t *Test) delay() time.Duration {
 const AllServers = "all servers"
 
 // serverCells has those of all columns. Within a column, the servers that get most kinds of requests come first. One power
-// loss of all servers follows the first cell, since it finds most bugs of durability at once.
+// loss of all servers follows the first cell, since it finds most bugs of durability at once. One restart in an outage comes next.
 func (t *Test) serverCells() (cells []Cell) {
 	asked := func(id sim.NodeID) int {
 		return len(slices.DeleteFunc(slices.Clone(t.Baseline.Sites), func(s sites.Site) bool { return !slices.Contains(s.To, id) }))
@@ -176,6 +176,10 @@ func (t *Test) serverCells() (cells []Cell) {
 				all.Work += t.Boot[id]
 			}
 		}
+	}
+	if i := slices.IndexFunc(cells, func(c Cell) bool { return c.Column == RestartInOutage }); i > 1 {
+		early := cells[i]
+		cells = slices.Insert(slices.Delete(cells, i, i+1), 1, early)
 	}
 	if len(all.Servers) < 2 || len(all.Servers) > t.MaxDown {
 		return cells

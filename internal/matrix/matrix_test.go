@@ -42,7 +42,7 @@ func TestEachCellHasOneSeed(t *testing.T) {
 			ofServers = append(ofServers, e.Name())
 		}
 	}
-	want := "outage of db, power loss of all servers, power loss of db, power loss of web, restart in outage of web, reset all of db, reset often of db, " +
+	want := "outage of db, power loss of all servers, restart in outage of web, power loss of db, power loss of web, reset all of db, reset often of db, " +
 		"partition of db, frozen power loss of db, crash of db, crash of web, long outage of db"
 	if got := strings.Join(ofServers, ", "); got != want || len(seen) != 400+len(ofServers) {
 		t.Errorf("got %d cells, and for servers\n%s\nwant 412, and\n%s", len(seen), got, want)

@@ -63,10 +63,16 @@ func (t *attempt) noteRequest(s sites.Sent) {
 	if !t.joins || len(b.joined) >= mostJoined || slices.Contains(b.joined, key) {
 		return
 	}
-	if cause != nil && cause.After == nil && !cause.prelude && t.system.Matrix.IsNew(s.Use) {
+	if cause != nil && t.mayLead(cause) && t.system.Matrix.IsNew(s.Use) {
 		b.joined = append(b.joined, key)
 		b.todo = append(b.todo, t.system.Matrix.Join(s.Use, cause.Cell)...)
 	}
+}
+
+// mayLead reports whether requests can join after a cell. Each of their cells repeats its fault, so that must be affordable.
+func (t *attempt) mayLead(p *playedCell) bool {
+	affordable := p.Site != nil || t.checks.Baseline.IsCheap()
+	return affordable && p.After == nil && !p.prelude
 }
 
 // latestCause is the latest cell that has struck, or nil.

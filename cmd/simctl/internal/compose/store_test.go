@@ -8,6 +8,7 @@ import (
 	"runtime"
 	"syscall"
 	"testing"
+	"time"
 
 	"distsim/cmd/simctl/internal/compose/project"
 	"distsim/internal/checkpoints"
