@@ -43,6 +43,9 @@ func hostileFiles(t *testing.T) *invocation {
 		hostile + ".run": regexp.MustCompile(`"(scenario|build|verdict|name|text|call|answer|detail|property)":"[^"\\]*"`).ReplaceAllString(run, `"$1":JSON`),
 		hostile + ".jsonl": `{"process":0,"type":"invoke","f":"read","key":JSON}` + "\n" +
 			`{"process":0,"type":"ok","f":"read","key":JSON,"value":JSON}` + "\n",
+		hostile + ".shard": `{"ran":1,"shards":[{"index":1,"count":1,"from":1,"ran":1}],"test":{"not_tested":[JSON]},` +
+			`"failures":[{"seed":1,"property":JSON,"detail":JSON,"artifact":JSON}],` +
+			`"coverage":{"runs":1,"matrix":{"cells":[{"row":JSON,"column":JSON,"result":"failed","plan":JSON}]}}}`,
 		hostile + ".md":    "# T\n> scenario: split-brain\n" + hostile,
 		hostile + ".state": `{"version":1,"lessons":{JSON:{"right":1}}}`,
 		hostile + ".patch": "Zoo: 1\nShows: s\nSource: s\nScenario: raft\nSet: nodes=\x1b[2J\nBreaks: b\ndiff --git a/x b/x\n",
@@ -100,6 +103,8 @@ const hostileCommands = `
 0 export @.yaml --format jepsen
 1 check @.jsonl
 2 check @.jsonl --model @
+2 merge @.yaml
+1 merge @.shard
 2 list @
 2 zoo @.patch
 2 lesson @.md
