@@ -49,7 +49,7 @@ func TestTheForecastOfAMatrixFollowsTheMachineAndThePreparation(t *testing.T) {
 			t.Errorf("got %q, want %q at its end", got, want)
 		}
 	}
-	wantForecast("40 cells in seed 1, and takes about 50s of CPU time; --cpu-time 30s covers about 25 of them")
+	wantForecast("40 cells in seeds 1-2, and takes about 50s of CPU time; --cpu-time 30s covers about 25 of them")
 	cost.pace = Pace{CPU: 3 * time.Second, Work: 1_000_000}
 	wantForecast("about 1m40s of CPU time; --cpu-time 30s covers about 13 of them")
 	limits.Prepared.CPU = time.Minute

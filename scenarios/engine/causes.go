@@ -68,6 +68,9 @@ func (r *HuntReport) Groups() *hunt.Groups {
 	return &groups
 }
 
+// causes are the groups as JSON has them.
+func (r *HuntReport) causes() []Cause { return r.CausesOf(r.Groups()) }
+
 // CausesOf returns the groups of the report as JSON has them. It is for simctl, and not part of the API.
 func (r *HuntReport) CausesOf(groups *hunt.Groups) (all []Cause) {
 	for _, g := range groups.All {

@@ -127,7 +127,7 @@ func (h *Hunt) sweep(ctx context.Context) (*HuntReport, error) {
 	for i := range rep.Measures {
 		rep.Measures[i].settle()
 	}
-	rep.Causes = rep.CausesOf(rep.Groups())
+	rep.Causes = rep.causes()
 	rep.Covered = "none"
 	if rep.Ran > 0 {
 		rep.Covered = covered(h.From, h.From+rep.Ran-1)

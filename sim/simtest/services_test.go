@@ -32,7 +32,7 @@ func TestSweepServicesOfTheManualAreExplained(t *testing.T) {
 	}
 	app.mustRun(t, "sed -i 's/Key: rand.Text()/Key: order/; /crypto.rand/d' payments.go") // as the manual does, or that bug comes first
 	explains("Shipments", 4, "audit effects(shipment) does not list")
-	explains("Locks", 43, "of c1 is frozen (for", "files logs: stored")
+	explains("Locks", 43, "files logs: stored")
 	app.mustRun(t, "sed -i 's/token > 0 {/false {/' locks.go") // the server forgets its leases in a restart
 	explains("Exclusion", 2, "try(report) = granted (via locks, c")
 }

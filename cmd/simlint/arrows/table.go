@@ -76,7 +76,7 @@ func Design() Rules {
 			{"distsim/cmd/simfleet/...", "distsim/cmd/simfleet/...", "its server would double the time that simctl takes to build"},
 		},
 		Reach: []Reach{
-			{"distsim/sim", []string{"std", "distsim/sim", history, role, hosted, volume, guests, kernel, startup, names, advice, evidence, semantics, display},
+			{"distsim/sim", []string{"std", "distsim/sim", history, role, hosted, volume, guests, kernel, startup, names, advice, evidence, semantics, schedule, display},
 				"whoever imports sim compiles only the standard library"},
 		},
 	}
