@@ -28,7 +28,7 @@ type chase struct {
 	spent  time.Duration // of Options.CPU
 
 	// wholeSeeds is the state before the first seed that was stopped between its cells, so that a resumed hunt runs that again.
-	// It is nil if there is no such seed, or if it would lose a failure.
+	// It is nil if there is no such seed, or if a failure has ended the hunt.
 	wholeSeeds *HuntState
 
 	start  time.Time
@@ -136,7 +136,7 @@ func (c *chase) worker() func(uint64) (outcome, error) {
 // enter adds the next seed to the report, and reports whether the hunt goes on.
 func (c *chase) enter(_ uint64, o outcome) (more bool) {
 	switch {
-	case o.failure != nil:
+	case !c.hunt.Keep && c.rep.isNew(o):
 		c.wholeSeeds = nil
 	case o.partial && c.wholeSeeds == nil:
 		state := c.encodeState(false)

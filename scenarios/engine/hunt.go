@@ -136,6 +136,9 @@ func (h *Hunt) sweep(ctx context.Context) (*HuntReport, error) {
 		rep.Shards = hunt.ShardRuns{{Shard: shard, From: h.From, Ran: rep.Ran}}
 		rep.Covered = cmp.Or(rep.Shards.Seeds(), rep.Covered)
 	}
+	if m := rep.Coverage.Matrix; m != nil && h.hasMatrix() {
+		m.Slowdown = h.baseline.Cost.Slowdown()
+	}
 	rep.WallNS = int64(c.wall())
 	return rep, nil
 }

@@ -67,7 +67,6 @@ func (l *limits) betweenCells(seed uint64) bool {
 	defer l.loop.Unlock()
 	select {
 	case <-l.interrupted:
-		l.rep.Interrupted = true
 		return true
 	default:
 		return seed > l.loop.To || l.enough()

@@ -144,7 +144,7 @@ func (c *chase) resume(from *HuntState) error {
 	r.setKnown(r.Known, h.Simctl.Known)
 	if r.Test != nil {
 		r.Test.Plans = h.Simctl.Plans
-		r.Test.StoppedBy, r.Interrupted = "", false
+		r.Test.StoppedBy = ""
 	}
 	*c.rep = *r
 	c.spent = time.Duration(k.SpentNS)

@@ -115,9 +115,6 @@ func (h *Hunt) runWithoutFaults(ctx context.Context) (*HuntReport, error) {
 
 // Conclude completes the report of a test, and returns the verdict on any hunt.
 func (h *Hunt) Conclude(rep *HuntReport) hunt.Reason {
-	if m := rep.Coverage.Matrix; m != nil && h.hasMatrix() {
-		m.Slowdown = h.baseline.Cost.Slowdown()
-	}
 	sweep := rep.Sweep()
 	if rep.Test != nil {
 		rep.Version = testReportVersion

@@ -326,7 +326,7 @@ func (a *app) sweep(ctx context.Context, s *subject.Subject, h *scenarios.Hunt, 
 	if f.seeds.open {
 		rep.To = nil
 	}
-	all := rep.Ran > 0 && (h.To-h.From)/step == rep.Ran-1
+	all := rep.Ran > 0 && (h.To-h.From)/step == rep.Ran-1 && len(rep.Coverage.Partial) == 0
 	cutShort := !all && (f.keep || len(rep.Failures) == 0)
 	rep.Interrupted = rep.Interrupted || ctx.Err() != nil && cutShort
 	return rep, nil

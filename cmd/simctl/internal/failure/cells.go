@@ -92,18 +92,27 @@ func linkCells(m *matrix.Report, x *scenarios.Failure, page string) {
 	}
 }
 
+// knownNames has the accepted causes, with the narrow names that they have covered.
+func knownNames(rep *scenarios.HuntReport) map[string]bool {
+	names := map[string]bool{}
+	for _, k := range rep.Known {
+		names[k.Name] = true
+		for _, narrow := range k.NarrowNames {
+			names[narrow] = true
+		}
+	}
+	return names
+}
+
 // FurtherCauses has a failure for each cause that only the later cells of batches have shown.
 func FurtherCauses(rep *scenarios.HuntReport) (all []*scenarios.Failure) {
-	seen := map[string]bool{}
+	seen := knownNames(rep)
 	for _, c := range rep.Causes {
 		seen[c.NarrowName] = true
 	}
-	for _, k := range rep.Known {
-		seen[k.Name] = true
-	}
 	for _, x := range rep.Failures {
 		for i, further := range x.Further {
-			if !seen[further.NarrowCause] && len(seen) < maxCauses {
+			if !seen[further.NarrowCause] && len(rep.Causes)+len(all) < maxCauses {
 				seen[further.NarrowCause] = true
 				all = append(all, &x.Further[i])
 			}

@@ -131,10 +131,7 @@ func commonLines(lines, others []string) (common []string) {
 
 // PlanOfEachCause lists a file for each cause of a report that was read from JSON.
 func PlanOfEachCause(rep *scenarios.HuntReport) (plans []string) {
-	seen := map[string]bool{}
-	for _, k := range rep.Known {
-		seen[k.Name] = true
-	}
+	seen := knownNames(rep)
 	add := func(cause, plan string) {
 		if plan != "" && !seen[cause] && !slices.Contains(plans, plan) {
 			seen[cause] = true

@@ -29,4 +29,8 @@ func TestASecondCauseOfABatchIsSelectedAndHasAPlan(t *testing.T) {
 	if got := new(Finds).Selected(rep); len(got) != 2 {
 		t.Errorf("%d failures are selected, want both", len(got))
 	}
+	rep.Known = []scenarios.KnownCause{{Name: "a broad name", NarrowNames: []string{"recovers"}}}
+	if got := FurtherCauses(rep); len(got) > 0 {
+		t.Errorf("an accepted cause is selected: %v", got)
+	}
 }
