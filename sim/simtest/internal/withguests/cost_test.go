@@ -32,7 +32,7 @@ func TestSomeSeedsAgeTheServers(t *testing.T) {
 		return nil
 	}
 	build := backends([]string{"sleep 2s"})
-	for seed, age := range map[uint64]time.Duration{1: 0, 2: 0, 14: 65 * time.Second, 5: 65 * time.Second, 10: 125 * time.Second} {
+	for seed, age := range map[uint64]time.Duration{1: 0, 2: 0, 23: 65 * time.Second, 5: 65 * time.Second, 10: 125 * time.Second} {
 		o := try(t, cfg, seed, build)
 		if want := sim.Time(age + 2001*time.Millisecond); o.Plan.Start != want || o.Failed() != (age > 0) {
 			t.Errorf("seed %d: got %v with a start at %v, want one at %v", seed, o, o.Plan.Start, want)
