@@ -144,11 +144,12 @@ type Control struct {
 	GoesOn bool // the cells that a failure has left still run
 
 	// Stop is asked between cells, and ends the batch with the checks of those that have run. It may be nil.
-	Stop func() bool
+	// It is a pointer because the released options that contain a Control are comparable.
+	Stop *func() bool
 }
 
 // Stops reports whether a limit has been reached.
-func (c Control) Stops() bool { return c.Stop != nil && c.Stop() }
+func (c Control) Stops() bool { return c.Stop != nil && (*c.Stop)() }
 
 // Failures are those of a batch beyond its first, each with another cause and a plan of its own. R is a run's result.
 type Failures[R any] []R

@@ -14,7 +14,8 @@ import (
 func (h *Hunt) control(seed uint64) matrix.Control {
 	c := matrix.Control{GoesOn: h.Keep || len(h.Known) > 0}
 	if h.stop != nil {
-		c.Stop = func() bool { return h.stop(seed) }
+		stop := func() bool { return h.stop(seed) }
+		c.Stop = &stop
 	}
 	return c
 }

@@ -68,7 +68,8 @@ func (r *runner) control(a attempt) matrix.Control {
 	c := matrix.Control{GoesOn: r.ledger.keepGoing || len(r.ledger.known) > 0}
 	needsWholeSeeds := r.cfg.Parallel || r.ledger.keepGoing // the latter runs a failing seed again by its number
 	if a.swept && r.budget != nil && !needsWholeSeeds {
-		c.Stop = func() bool { return r.budget.After(hunt.WorkTime(r.seen.Work), r.seen.awaitsDemand()) != hunt.GoesOn }
+		stop := func() bool { return r.budget.After(hunt.WorkTime(r.seen.Work), r.seen.awaitsDemand()) != hunt.GoesOn }
+		c.Stop = &stop
 	}
 	return c
 }

@@ -258,7 +258,8 @@ func TestARequestJoinsOnlyOnceInASeed(t *testing.T) {
 func TestALimitLeavesTheSeedsOfClientsWhole(t *testing.T) {
 	const withEpisodes = 4
 	test, plan := gated(t, false, nil), faults.Plan{Version: faults.Version, Seed: withEpisodes}
-	limited, err := test.Run(plan, run.Options{Cells: matrix.Control{Stop: func() bool { return true }}})
+	always := func() bool { return true }
+	limited, err := test.Run(plan, run.Options{Cells: matrix.Control{Stop: &always}})
 	if err != nil || limited.Coverage.Episodes < 2 {
 		t.Errorf("the seed has ended after its first episode, or with the error %v", err)
 	}
@@ -312,10 +313,11 @@ func TestOutagesAreShortIfACallerRetriesWithoutAPause(t *testing.T) {
 
 func TestALimitEndsABatchBetweenCellsWithItsChecks(t *testing.T) {
 	stopAfter := func(cells int) matrix.Control {
-		return matrix.Control{Stop: func() bool {
+		stop := func() bool {
 			cells--
 			return cells <= 0
-		}}
+		}
+		return matrix.Control{Stop: &stop}
 	}
 	r := runBatch(t, stocked(t), stopAfter(2))
 	wantResets(t, r.Coverage.Matrix, "user:passed role:passed price:left stock:left tax:left unit:left poll:left")
