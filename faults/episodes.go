@@ -56,7 +56,8 @@ func (in *Installed) NextEpisode(c *recovery.Checks, work uint64, before func(re
 		return e, false
 	}
 	earliest := w.Now() + lead
-	if e.Request = requestOfEntry(next[0]); e.Request != nil && (x.planner == nil || x.planner.atOnce) {
+	e.Request = requestOfEntry(next[0])
+	if e.Request != nil && (x.planner == nil || x.planner.atOnce) {
 		earliest = w.Now()
 	}
 	if x.planner != nil {

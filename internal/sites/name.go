@@ -47,7 +47,8 @@ func firstRequest(segment guests.Segment, isFirst bool) (name string, number int
 		if part.Role != guests.Request || part.Continues || part.Housekeeping {
 			continue
 		}
-		if name = nameOf(p.Protocol, part.Text); !isBracket(name) {
+		name = nameOf(p.Protocol, part.Text)
+		if !isBracket(name) {
 			return name, part.Number
 		}
 	}
