@@ -11,7 +11,9 @@ import (
 // stopped as by terminate. Healing starts a new one from the image, with only the volumes and bind mounts of the old one;
 // what those have is then durable.
 //
-// The fault shows state that a service keeps outside its volumes. A test has it only if it lists it. Nodes without an image are left alone.
+// In a Compose test the new container also gets another address, unless its service has an ipv4_address.
+//
+// The fault shows state that a service keeps outside its volumes, and callers that resolve its name only once. A test has it only if it lists it. Nodes without an image are left alone.
 type Recreate struct{ Target Target }
 
 func (Recreate) Kind() Kind       { return "recreate" }

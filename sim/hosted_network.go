@@ -3,6 +3,7 @@ package sim
 import (
 	"time"
 
+	"distsim/internal/guests"
 	"distsim/sim/internal/hosted"
 )
 
@@ -14,6 +15,13 @@ func (k hostedKernel) Exists(node uint32) bool {
 		return id.Ordinal() >= 1 && id.Ordinal() <= len(k.e.w.clients)
 	}
 	return id != 0 && id.Ordinal() <= len(k.e.w.servers)
+}
+
+func (k hostedKernel) Peer(node uint32) (m *guests.Machine, up bool) {
+	if !k.Exists(node) {
+		return nil, false
+	}
+	return k.e.w.Internals().Guest(node), k.e.w.Up(NodeID(node))
 }
 
 func (k hostedKernel) Outlive(s hosted.Survivor) {

@@ -81,7 +81,7 @@ func (d *decoder) date(n *node) time.Time {
 	if !ok {
 		return time.Time{}
 	}
-	for _, layout := range []string{time.DateOnly, time.RFC3339, time.DateTime} {
+	for _, layout := range guests.DateLayouts {
 		date, err := time.Parse(layout, s)
 		if err != nil {
 			continue

@@ -85,7 +85,8 @@ var wordings = [...]struct{ goTest, compose, historyFile string }{
 		goTest: "If that is expected, set Config.AllowNoSuccess.",
 	},
 	SetDate: {
-		goTest: "unless Config.Date sets another date",
+		goTest:  "unless Config.Date sets another date",
+		compose: "unless x-sim.date sets another date",
 	},
 	FewerFaults: {
 		goTest:  "use fewer faults or a longer fault phase",

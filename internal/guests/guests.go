@@ -49,6 +49,7 @@ type Machine struct {
 	Ended      evidence.Exit   // how its latest process has; zero: none has
 
 	Recreated bool // its next boot keeps only its volumes
+	Moves     int  // how often a new container has got another address
 
 	// Of a Compose service.
 	Service   string // that has booted last

@@ -15,14 +15,20 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/tarball"
 )
 
-// fromArchive opens the output of docker save. Without a reference it must have one image.
+// fromArchive opens the output of docker save, or an OCI archive. Without a reference it must have one image.
 func fromArchive(file string, ref name.Reference) (v1.Image, error) {
 	sizes, err := sizesIn(file)
 	if err != nil {
 		return nil, fmt.Errorf("it is not a whole tar archive (%w); if it is compressed, decompress it", err)
 	}
-	if _, ok := sizes[archiveManifest]; !ok {
-		return nil, errors.New("it is not the output of docker save; if it is an OCI archive, extract it with tar, and name the folder")
+	_, hasIndex := sizes[layoutIndex]
+	_, hasManifest := sizes[archiveManifest]
+	_, byDigest := ref.(name.Digest)
+	switch {
+	case hasIndex && ref != nil && (byDigest || !hasManifest): // only the index has digests
+		return archiveLayout(file).find(ref)
+	case !hasManifest:
+		return nil, errors.New("it is neither the output of docker save nor an OCI archive")
 	}
 	if sizes[archiveManifest] > maxDocument {
 		return nil, errLargeDocument
@@ -55,6 +61,32 @@ func fromArchive(file string, ref name.Reference) (v1.Image, error) {
 func openArchive(file string, tag *name.Tag) (v1.Image, error) {
 	image, err := tarball.ImageFromPath(file, tag)
 	return localImage{image}, err
+}
+
+// archiveLayout takes an archive that sizesIn has accepted.
+func archiveLayout(file string) ociLayout {
+	return func(name string) (io.ReadCloser, error) {
+		f, err := os.Open(file)
+		if err != nil {
+			return nil, err
+		}
+		for archive := tar.NewReader(f); ; {
+			h, err := archive.Next()
+			if err != nil {
+				f.Close()
+				return nil, fmt.Errorf("it lacks %s; save the image again, with --platform linux/amd64", name)
+			}
+			if path.Clean(h.Name) == name {
+				return member{archive, f}, nil
+			}
+		}
+	}
+}
+
+// A member of an archive closes its file.
+type member struct {
+	io.Reader
+	io.Closer
 }
 
 const archiveManifest = "manifest.json"

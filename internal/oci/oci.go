@@ -1,7 +1,8 @@
 // Package oci finds container images, and unpacks them into the user's cache.
 //
 //	oci.go       the search through the sources
-//	source.go    the kinds of sources, and registries
+//	source.go    the kinds of sources
+//	registry.go  registries
 //	guard.go     limits what a registry can make us print or wait for
 //	layout.go    OCI layouts
 //	archive.go   the output of docker save
@@ -30,6 +31,7 @@ const Env = "SIM_IMAGES"
 // A Finder looks for images. It remembers those that it has found, and is not for concurrent use.
 type Finder struct {
 	Sources  []Source
+	Project  string                           // the name of the Compose project; may be ""
 	Progress func(format string, args ...any) // is told of long work; may be nil
 
 	found  map[string]*Image // by name
@@ -45,7 +47,8 @@ type Image struct {
 
 // An origin is an image that a source has.
 type origin struct {
-	id string // a digest that a tool has for it; "": none
+	id       string         // a digest that a tool or a registry has for it; "": none
+	pulledAs name.Reference // nil: no registry has been asked for it
 
 	// open returns the image, which is good until done is called.
 	open func() (image v1.Image, done func(), err error)
@@ -107,7 +110,7 @@ func (f *Finder) search(ctx context.Context, ref name.Reference, build *Build) (
 		if build != nil && source.Tool != "" {
 			from, err = f.build(ctx, tool(source.Tool), ref, build)
 		} else {
-			from, err = source.find(ctx, ref)
+			from, err = f.fromSource(ctx, source, ref)
 		}
 		if err == nil {
 			return from, source, nil
@@ -117,7 +120,7 @@ func (f *Finder) search(ctx context.Context, ref name.Reference, build *Build) (
 		}
 		misses = append(misses, fmt.Sprintf("%s: %v", source, err))
 	}
-	return from, where, notFound(ref, misses, build != nil)
+	return from, where, f.notFound(ref, misses, build != nil)
 }
 
 // sourcesOfBuild puts the tools first, as any other source may have an image of older code. No registry is asked for a
@@ -130,15 +133,35 @@ func sourcesOfBuild(sources []Source, ref name.Reference) []Source {
 	return append(tools, others...)
 }
 
-func notFound(ref name.Reference, misses []string, built bool) error {
+func (f *Finder) notFound(ref name.Reference, misses []string, built bool) error {
 	reasons := ""
 	if misses != nil {
 		reasons = " (" + strings.Join(misses, "; ") + ")"
 	}
-	if built {
+	hasTool := slices.ContainsFunc(f.Sources, func(s Source) bool { return s.Tool != "" })
+	hasRegistry := slices.ContainsFunc(f.Sources, func(s Source) bool { return s.Registry })
+	if other := f.composeName(ref); other != nil {
+		ref = other
+	}
+	switch {
+	case built && hasTool:
+		return fmt.Errorf("no source can build %s, or has it%s; install the tool or start its daemon, or save an image of that name in another source", ref, reasons)
+	case built:
 		return fmt.Errorf("no source can build %s, or has it%s; add docker, podman or buildah to the sources, or save an image of that name in one", ref, reasons)
+	case hasRegistry:
+		return fmt.Errorf("no source has %s%s", ref, reasons)
 	}
 	return fmt.Errorf("no source has %s%s; pull or save it there, or add a source such as registry", ref, reasons)
+}
+
+// composeName is what Compose calls the image with a BuiltName, such as shop-web; nil for any other.
+func (f *Finder) composeName(ref name.Reference) name.Reference {
+	service, isBuilt := strings.CutPrefix(ref.String(), builtPrefix)
+	other, err := name.ParseReference(f.Project + "-" + service)
+	if !isBuilt || f.Project == "" || err != nil {
+		return nil
+	}
+	return other
 }
 
 const builtPrefix = "built/"

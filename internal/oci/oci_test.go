@@ -175,7 +175,6 @@ func TestBuilds(t *testing.T) {
 }
 
 func TestCredentialsAreUsedAndNeverShown(t *testing.T) {
-	emptyCache(t)
 	host := images{"app": withText("private")}.Registry(t, func(w http.ResponseWriter, r *http.Request) bool {
 		_, password, _ := r.BasicAuth()
 		refused := password != "right-password" && (password != "half-password" || strings.Contains(r.URL.Path, "/blobs/"))
@@ -190,6 +189,7 @@ func TestCredentialsAreUsedAndNeverShown(t *testing.T) {
 		"half-password":  "401 Unauthorized",
 		"right-password": "private",
 	} {
+		emptyCache(t)
 		encoded := base64.StdEncoding.EncodeToString([]byte("user:" + password))
 		_ = os.WriteFile(os.Getenv("DOCKER_CONFIG")+"/config.json", fmt.Appendf(nil, `{"auths": {%q: {"auth": %q}}}`, host, encoded), 0o600)
 		got := textOf(find(t, "app", nil, "registry="+host))

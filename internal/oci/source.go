@@ -3,18 +3,13 @@ package oci
 import (
 	"context"
 	"errors"
-	"fmt"
 	"io/fs"
-	"net/http"
 	"os"
 	"slices"
 	"strings"
 
-	"github.com/google/go-containerregistry/pkg/authn"
 	"github.com/google/go-containerregistry/pkg/name"
 	v1 "github.com/google/go-containerregistry/pkg/v1"
-	"github.com/google/go-containerregistry/pkg/v1/remote"
-	"github.com/google/go-containerregistry/pkg/v1/remote/transport"
 )
 
 // A Source is a place with images.
@@ -62,58 +57,33 @@ func (s Source) String() string {
 	return s.Tool + s.Path
 }
 
-func (s Source) find(ctx context.Context, ref name.Reference) (origin, error) {
-	if s.Tool != "" {
+// fromSource looks an image up in one source.
+func (f *Finder) fromSource(ctx context.Context, s Source, ref name.Reference) (origin, error) {
+	switch {
+	case s.Tool != "":
 		return tool(s.Tool).find(ctx, ref.String())
+	case s.Registry:
+		return f.fromRegistry(ctx, s.Mirror, ref)
 	}
-	image, err := s.open(ctx, ref)
+	image, err := fromPath(s.Path, ref)
+	if _, missing := errors.AsType[miss](err); missing {
+		if other := f.composeName(ref); other != nil {
+			image, err = fromPath(s.Path, other)
+		}
+	}
 	return opened(image), err
 }
 
-func (s Source) open(ctx context.Context, ref name.Reference) (v1.Image, error) {
-	if s.Registry {
-		return fromRegistry(ctx, s.Mirror, ref)
-	}
-	switch info, err := os.Stat(s.Path); {
+func fromPath(path string, ref name.Reference) (v1.Image, error) {
+	switch info, err := os.Stat(path); {
 	case errors.Is(err, fs.ErrNotExist):
 		return nil, miss("there is no such file or folder")
 	case err != nil:
 		return nil, err
 	case info.IsDir():
-		return fromLayout(s.Path, ref)
+		return folderLayout(path).find(ref)
 	case !info.Mode().IsRegular():
 		return nil, errors.New("it is neither a file nor a folder")
 	}
-	return fromArchive(s.Path, ref)
-}
-
-// fromRegistry uses the credentials that docker login or podman login has stored for the host.
-func fromRegistry(ctx context.Context, mirror string, ref name.Reference) (v1.Image, error) {
-	if mirror != "" {
-		repository, err := name.NewRepository(mirror + "/" + ref.Context().RepositoryStr())
-		if err != nil {
-			return nil, err
-		}
-		if _, isTag := ref.(name.Tag); isTag {
-			ref = repository.Tag(ref.Identifier())
-		} else {
-			ref = repository.Digest(ref.Identifier())
-		}
-	}
-	image, err := remote.Image(ref, remote.WithContext(ctx), remote.WithPlatform(platform),
-		remote.WithAuthFromKeychain(authn.DefaultKeychain), remote.WithTransport(guarded{remote.DefaultTransport}))
-	if refusal, ok := errors.AsType[*transport.Error](err); ok {
-		return nil, miss(fmt.Sprintf("%s answers %d %s%s", ref.Context().RegistryStr(), refusal.StatusCode, http.StatusText(refusal.StatusCode), loginAdvice(refusal)))
-	}
-	if err != nil && strings.Contains(err.Error(), "no token in bearer response") { // the library quotes the response
-		return nil, miss(ref.Context().RegistryStr() + " answers a login without a token, so run docker login")
-	}
-	return image, err
-}
-
-func loginAdvice(refusal *transport.Error) string {
-	if refusal.StatusCode == http.StatusUnauthorized || refusal.StatusCode == http.StatusForbidden {
-		return ", so check the name, or run docker login"
-	}
-	return ""
+	return fromArchive(path, ref)
 }

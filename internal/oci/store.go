@@ -1,6 +1,7 @@
 package oci
 
 import (
+	"crypto/sha256"
 	"encoding/binary"
 	"errors"
 	"fmt"
@@ -15,6 +16,8 @@ import (
 	"time"
 
 	"github.com/gofrs/flock"
+	"github.com/google/go-containerregistry/pkg/name"
+	v1 "github.com/google/go-containerregistry/pkg/v1"
 
 	"distsim/internal/child"
 )
@@ -26,7 +29,7 @@ const storeLimit = 16 << 30
 const (
 	version = "v1-"
 
-	indexKind, packKind, aliasKind, partialKind = "index-", "pack-", "alias-", "partial-"
+	indexKind, packKind, aliasKind, nameKind, partialKind = "index-", "pack-", "alias-", "name-", "partial-"
 )
 
 // A store is a folder that only the user can read. Any number of processes share it. A file appears whole or not at all,
@@ -140,7 +143,7 @@ func (store) noteUse(file string) { _ = os.WriteFile(file+usedSuffix, []byte{'\n
 
 const usedSuffix = ".used"
 
-// alias remembers the digest of the configuration for the id of a tool. With containerd, Docker's is that of a manifest.
+// alias remembers the digest of the configuration for the id of a tool or a registry. With containerd, Docker's is that of a manifest.
 func (s store) alias(toolID, id string) {
 	if toolID != "" && toolID != id {
 		_ = s.write(aliasKind, toolID, func(*os.File) ([]byte, error) { return []byte(id), nil }) // or else it is saved again
@@ -152,6 +155,28 @@ func (s store) idOf(toolID string) string {
 		return string(id)
 	}
 	return toolID
+}
+
+func nameKey(ref name.Reference) string { return fmt.Sprintf("%x", sha256.Sum256([]byte(ref.Name()))) }
+
+// rememberName replaces the digest of the manifest that a registry has given for a name.
+func (s store) rememberName(ref name.Reference, digest string) {
+	_ = os.Remove(s.path(nameKind, nameKey(ref)))                                                      // it need not exist
+	_ = s.write(nameKind, nameKey(ref), func(*os.File) ([]byte, error) { return []byte(digest), nil }) // or else it is pulled again
+}
+
+// manifestOf returns the digest in a name, or else the remembered one, and reports whether the store has that image.
+func (s store) manifestOf(ref name.Reference) (digest v1.Hash, isCached bool) {
+	text := ref.Identifier()
+	if _, isTag := ref.(name.Tag); isTag {
+		hex, _ := s.hold(nameKind, nameKey(ref))
+		text = "sha256:" + string(hex)
+	}
+	digest, err := v1.NewHash(text)
+	if err == nil {
+		_, isCached = s.load(s.idOf(digest.Hex))
+	}
+	return digest, isCached
 }
 
 type storedFile struct {

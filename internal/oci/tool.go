@@ -1,11 +1,12 @@
 package oci
 
 import (
-	"bytes"
 	"cmp"
 	"context"
+	"crypto/sha256"
 	"errors"
 	"fmt"
+	"io"
 	"maps"
 	"os"
 	"path/filepath"
@@ -14,7 +15,6 @@ import (
 
 	"github.com/google/go-containerregistry/pkg/name"
 	v1 "github.com/google/go-containerregistry/pkg/v1"
-	"github.com/google/go-containerregistry/pkg/v1/layout"
 	"github.com/google/go-containerregistry/pkg/v1/types"
 
 	"distsim/internal/child"
@@ -38,9 +38,21 @@ func (t tool) find(ctx context.Context, reference string) (origin, error) {
 	}
 	id, err := t.text(ctx, inspect...)
 	if err != nil {
-		return origin{}, missOf(ctx, err)
+		return origin{}, cmp.Or(t.check(ctx), missOf(ctx, err))
 	}
 	return t.originOf(ctx, id)
+}
+
+// check returns a miss if the tool does not work. The version of docker needs its daemon.
+func (t tool) check(ctx context.Context) error {
+	_, err := t.text(ctx, "version")
+	if err == nil {
+		return nil
+	}
+	if failed, ok := errors.AsType[*child.Error](err); ok && ctx.Err() == nil && t == "docker" {
+		return miss("its daemon does not answer, so start that: " + lastLines(failed.Message, 1))
+	}
+	return missOf(ctx, err)
 }
 
 func missOf(ctx context.Context, err error) error {
@@ -81,33 +93,19 @@ func (t tool) save(ctx context.Context, id, dir string) (v1.Image, error) {
 		}
 		return fromArchive(file, nil)
 	}
-	blobs := filepath.Join(dir, "blobs", "sha256")
-	if err := child.MkdirAll(blobs); err != nil {
+	dir = filepath.Join(dir, "blobs")
+	if err := child.MkdirAll(dir); err != nil {
 		return nil, err
 	}
-	if _, err := t.text(ctx, "push", "--quiet", "--remove-signatures", id, "dir:"+blobs); err != nil {
+	if _, err := t.text(ctx, "push", "--quiet", "--remove-signatures", id, "dir:"+dir); err != nil {
 		return nil, err
 	}
-	return asLayout(dir, blobs)
-}
-
-// asLayout completes a layout whose blobs the transport dir: has written, with the manifest under a name of its own.
-func asLayout(dir, blobs string) (v1.Image, error) {
-	manifest, err := os.ReadFile(filepath.Join(blobs, "manifest.json"))
+	blobs := ociLayout(func(name string) (io.ReadCloser, error) { return os.Open(filepath.Join(dir, filepath.Base(name))) })
+	manifest, err := blobs.document("manifest.json")
 	if err != nil {
 		return nil, err
 	}
-	digest, size, _ := v1.SHA256(bytes.NewReader(manifest)) // memory can be read
-	path := layout.Path(dir)
-	err = errors.Join(
-		os.Rename(filepath.Join(blobs, "manifest.json"), filepath.Join(blobs, digest.Hex)),
-		path.WriteFile("index.json", []byte(`{"schemaVersion": 2}`), 0o600),
-		path.AppendDescriptor(v1.Descriptor{MediaType: types.OCIManifestSchema1, Digest: digest, Size: size}),
-	)
-	if err != nil {
-		return nil, err
-	}
-	return path.Image(digest)
+	return blobs.image(manifest, types.OCIManifestSchema1)
 }
 
 // A Build says how a tool makes an image.
@@ -117,6 +115,7 @@ type Build struct {
 	Inline     string // the text of one, in its place
 	Target     string
 
+	Flags    []string // further ones of the tool
 	Args     map[string]string
 	Contexts map[string]string // further ones, by name
 	Secrets  map[string]string // their content, by id
@@ -128,8 +127,8 @@ func (f *Finder) build(ctx context.Context, t tool, ref name.Reference, b *Build
 	if from, done := f.builds[key]; done {
 		return from, nil
 	}
-	if _, err := t.text(ctx, "version"); err != nil { // that of docker needs its daemon
-		return origin{}, missOf(ctx, err)
+	if err := t.check(ctx); err != nil {
+		return origin{}, err
 	}
 	f.note("building %s with %s", ref, t)
 	id, err := t.build(ctx, b)
@@ -157,6 +156,8 @@ func (t tool) build(ctx context.Context, b *Build) (id string, err error) {
 	args := []string{"build", "--platform", container.Platform, "--iidfile", idFile}
 	if t != "docker" { // they keep HEALTHCHECK only in that format
 		args = append(args, "--layers", "--format", "docker")
+	} else {
+		args = append(args, t.dockerFlags(ctx, b)...)
 	}
 	options, err := b.options(dir)
 	if err != nil {
@@ -166,8 +167,32 @@ func (t tool) build(ctx context.Context, b *Build) (id string, err error) {
 	if err != nil {
 		return "", fmt.Errorf("the build has failed (%w), and ends with: %s", err, lastLines(b.masked(string(out)), 8))
 	}
+	if t == "docker" { // the containerd store may not know the digest in the file
+		return t.text(ctx, "image", "inspect", "--format", "{{.Id}}", "--", b.tag())
+	}
 	text, err := os.ReadFile(idFile)
 	return strings.TrimSpace(string(text)), err
+}
+
+// dockerFlags have any builder leave its result in the daemon, without an attestation that changes its id each time.
+// The legacy builder does that anyway, and lacks the flags.
+func (t tool) dockerFlags(ctx context.Context, b *Build) []string {
+	flags := []string{"--tag", b.tag()}
+	help, _ := t.text(ctx, "help", "build") // the build reports any trouble
+	if strings.Contains(help, "--load") {
+		flags = append(flags, "--load")
+	}
+	if strings.Contains(help, "--provenance") {
+		flags = append(flags, "--provenance=false")
+	}
+	return flags
+}
+
+// tag is the same for each repetition of a build, so that it leaves one image and replaces none of the user's.
+func (b *Build) tag() string {
+	settings := *b
+	settings.Secrets = nil
+	return fmt.Sprintf("distsim-build:%.8x", sha256.Sum256(fmt.Appendf(nil, "%q", settings)))
 }
 
 // options are the flags of a build. The files that those need go into a private folder.
@@ -194,7 +219,7 @@ func (b *Build) options(dir string) (flags []string, err error) {
 	for _, id := range slices.Sorted(maps.Keys(b.Secrets)) {
 		flags = append(flags, "--secret", "id="+id+",src="+file(b.Secrets[id]))
 	}
-	return flags, err
+	return append(flags, b.Flags...), err
 }
 
 // masked hides the secrets, and the arguments that are long enough to be one. Tools print commands with their values.

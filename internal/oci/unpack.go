@@ -5,10 +5,12 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"time"
 
 	v1 "github.com/google/go-containerregistry/pkg/v1"
+	"github.com/google/go-containerregistry/pkg/v1/partial"
 
 	"distsim/internal/guests/rootfs"
 )
@@ -33,10 +35,19 @@ func (f *Finder) unpack(name string, from origin) (stored, error) {
 	if err != nil {
 		return stored{}, err
 	}
-	if image, ok := store.load(store.idOf(from.id)); ok {
-		return image, nil
+	image, ok := store.load(store.idOf(from.id))
+	if !ok {
+		image, err = f.fetch(store, name, from)
 	}
-	if from.id != "" {
+	if err == nil && from.pulledAs != nil {
+		store.rememberName(from.pulledAs, from.id)
+	}
+	return image, err
+}
+
+// fetch opens an image whose id the store does not know.
+func (f *Finder) fetch(store store, name string, from origin) (stored, error) {
+	if from.id != "" && from.pulledAs == nil {
 		f.note("saving %s; later commands reuse it", name)
 	}
 	source, done, err := from.open()
@@ -179,7 +190,7 @@ func (s store) addLayer(diffID v1.Hash, layer v1.Layer, left *budget) ([]rootfs.
 		}
 		return list, err
 	}
-	stream, err := layer.Uncompressed()
+	stream, err := uncompressed(layer)
 	if err != nil {
 		return nil, err
 	}
@@ -195,3 +206,16 @@ func (s store) addLayer(diffID v1.Hash, layer v1.Layer, left *budget) ([]rootfs.
 	s.hold(packKind, diffID.Hex) // or another command could evict it meanwhile
 	return list, err
 }
+
+// uncompressed looks at the bytes of each layer. For an archive, the library looks only at those of the first.
+func uncompressed(layer v1.Layer) (io.ReadCloser, error) {
+	checked, err := partial.CompressedToLayer(maybeCompressed{layer})
+	if err != nil {
+		return nil, err
+	}
+	return checked.Uncompressed()
+}
+
+type maybeCompressed struct{ v1.Layer }
+
+func (l maybeCompressed) Compressed() (io.ReadCloser, error) { return l.Layer.Uncompressed() }

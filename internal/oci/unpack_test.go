@@ -102,7 +102,7 @@ func TestOtherFilesAreNoArchives(t *testing.T) {
 	for want, content := range map[string][]byte{
 		"if it is compressed, decompress it": compressed.Bytes(),
 		"not a whole tar archive":            good[:len(good)/2+1],
-		"if it is an OCI archive":            layer{file("index.json", "{}")}.Tar(),
+		"nor an OCI archive":                 layer{file("other.json", "{}")}.Tar(),
 		"its manifest.json is damaged":       layer{file("manifest.json", "[")}.Tar(),
 		"exceeds the limit of 16 MiB":        layer{ocitest.Symlink("manifest.json", "other")}.Tar(),
 	} {

@@ -420,6 +420,11 @@ const (
 	//  - before: can be lost in a power loss at any later time
 	//  - since: is [written back with time](guest-reference.md#file-systems), as on Linux
 	Writeback Rule = 4
+
+	// ReceiveErrors: `IP_RECVERR` and `IPV6_RECVERR`, which the resolver of glibc sets
+	//  - before: fail, and are reported as unsupported
+	//  - since: are accepted, and have no effect
+	ReceiveErrors Rule = 4
 )
 
 // Native programs, since version 4.
@@ -428,4 +433,47 @@ const (
 	//  - before: at first follow the boot seed
 	//  - since: follow the plan's seed
 	IndependentRestarts Rule = 4
+
+	// SocketTables: `/proc/net/tcp` and `/proc/net/tcp6`
+	//  - before: are missing
+	//  - since: list the sockets
+	SocketTables Rule = 4
+
+	// DockerFiles: `/.dockerenv` and `/etc/mtab` in a node with an image
+	//  - before: are missing
+	//  - since: exist
+	DockerFiles Rule = 4
+
+	// PermissionCaveats: an access that owners and modes forbid, in a node with an image
+	//  - before: succeeds
+	//  - since: succeeds, and the verdict has [a caveat](images.md#permissions)
+	PermissionCaveats Rule = 4
+)
+
+// Compose projects, since version 4.
+const (
+	// NameServer: the names of services
+	//  - before: are in `/etc/hosts`
+	//  - since: come from [a name server](compose-reference.md#names-and-ports), which does not know stopped containers
+	NameServer Rule = 4
+
+	// NewAddresses: the new container after `recreate`
+	//  - before: has the address of the old one
+	//  - since: has another, unless it has an `ipv4_address`
+	NewAddresses Rule = 4
+
+	// PublishedPorts: `ports`
+	//  - before: is ignored
+	//  - since: lets a probe or a client without an image reach the service on localhost
+	PublishedPorts Rule = 4
+
+	// ReadOnlyVolumes: a volume with `:ro`
+	//  - before: is writable
+	//  - since: gives `EROFS`
+	ReadOnlyVolumes Rule = 4
+
+	// MaskedSecrets: the value of a secret in a log line, a message or an operation
+	//  - before: is recorded
+	//  - since: is [masked](compose-reference.md#secrets)
+	MaskedSecrets Rule = 4
 )

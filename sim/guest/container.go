@@ -7,6 +7,7 @@ import (
 	"distsim/sim"
 	"distsim/sim/guest/internal/mounts"
 	"distsim/sim/guest/internal/network"
+	"distsim/sim/guest/internal/process"
 )
 
 // Internals is for distsim's own packages. It is not part of the API, and may change in any version.
@@ -31,6 +32,8 @@ func (i internals) InImage(image *container.Image) Program {
 }
 
 func (i internals) Executable() string { return i.p.command }
+
+func (internals) CanTrace() error { return process.CanTrace() }
 
 func (internals) Address(node uint32) string { return network.IP(sim.NodeID(node)) }
 

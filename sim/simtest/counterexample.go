@@ -16,7 +16,7 @@ func (m *message) counterexample(s *small) {
 	if s.why.HasCuts() {
 		m.line(0, "%s", m.cutNote())
 	}
-	m.commands(0, s.run.Trace, 0)
+	m.appendix(0, s.run.Trace, 0)
 	gap, facts := "", ""
 	if !s.shrunk {
 		gap, facts = "\n", m.o.facts()

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"sync"
+	"time"
 
 	"distsim/internal/hunt"
 	"distsim/internal/matrix"
@@ -32,6 +33,18 @@ type measured struct {
 
 	calibrated sync.Once
 	essential  []string // see rounds.Options
+
+	byDate sync.Map // time.Time → *measured, for plans with another date than the test's
+}
+
+// onDate returns the test with the date of a plan. What a run without faults shows may depend on that, as with a certificate.
+func (c Config) onDate(date time.Time) Config {
+	if date.IsZero() || date.Equal(c.Date) || c.measured == nil {
+		return c
+	}
+	m, _ := c.measured.byDate.LoadOrStore(date.UTC(), &measured{})
+	c.Date, c.measured = date, m.(*measured)
+	return c
 }
 
 // A measurement is what the run without faults has shown, as it is stored.

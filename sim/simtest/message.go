@@ -89,7 +89,7 @@ func (m *message) failure(first Finding, whole bool) {
 	}
 	m.evidence(first)
 	until := cmp.Or(first.Seq, o.World.Trace().Len)
-	m.commands(1, o.World.Trace(), until)
+	m.appendix(1, o.World.Trace(), until)
 	m.faults(until)
 	if whole {
 		m.transcript(first)
@@ -124,9 +124,9 @@ func (m *message) waits(waits []story.Wait) {
 	}
 }
 
-// commands writes when the test commands of Antithesis ran, if there are any.
-func (m *message) commands(depth int, t *sim.Trace, until uint64) {
-	for _, line := range guesttrace.CommandLines(t, until) {
+// appendix writes when the test commands of Antithesis ran, and which lookups have failed.
+func (m *message) appendix(depth int, t *sim.Trace, until uint64) {
+	for _, line := range guesttrace.Appendix(t, until) {
 		m.line(depth, "%s", line)
 	}
 }

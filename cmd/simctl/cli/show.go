@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"distsim/internal/guests/guesttrace"
 	"distsim/scenarios"
 	"distsim/sim/input/escape"
 	"distsim/sim/run"
@@ -32,6 +33,7 @@ func (a *app) showReport(r *scenarios.Report, v verdict, recorded *scenarios.Run
 	a.showUndecided(r)
 	if recorded != nil {
 		a.showLasso(recorded)
+		a.showLookups(recorded.Result)
 	}
 	if a.verbose {
 		a.showProperties(r)
@@ -46,6 +48,16 @@ func (a *app) showReport(r *scenarios.Report, v verdict, recorded *scenarios.Run
 	a.out.printf("replay: %s\n", r.Replay)
 	if args, ok := strings.CutPrefix(r.Replay, a.env.Command("replay")); ok && len(r.Stories) > 0 && slices.ContainsFunc(r.Properties, scenarios.PropertyReport.IsViolated) {
 		a.out.printf("explain: %s%s\n", a.env.Command("explain"), args)
+	}
+}
+
+// showLookups lists those that have failed before a violation.
+func (a *app) showLookups(r *run.Result) {
+	if r == nil || len(r.Findings) == 0 || !r.Guests.Sockets() {
+		return
+	}
+	for _, line := range guesttrace.NameLines(r.Trace, r.Findings[0].Seq) {
+		a.out.printf("%s\n", printable(line))
 	}
 }
 

@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -13,10 +12,7 @@ import (
 	"distsim/faults"
 	"distsim/internal/evidence"
 	"distsim/internal/hunt"
-	"distsim/internal/lazyregexp"
-	"distsim/internal/nodenames"
 	"distsim/scenarios"
-	"distsim/sim"
 	"distsim/sim/run"
 )
 
@@ -124,55 +120,6 @@ func ofChecker(x *scenarios.Failure) bool {
 // nothingToShrink reports whether a test fails without any fault, and not for some of its operations.
 func nothingToShrink(rep *scenarios.HuntReport) bool {
 	return rep.Test != nil && rep.Test.WithoutFaults && (len(rep.Failures) == 0 || !ofChecker(&rep.Failures[0]))
-}
-
-// lastLogLines quotes the nodes that a run's failure names and those that have had trouble, or else all of them.
-func lastLogLines(r *run.Result) string {
-	var nodes []sim.NodeID
-	if len(r.Findings) > 0 {
-		nodes = slices.Clone(r.Findings[0].Nodes)
-	}
-	for _, m := range r.World.Internals().Guests() {
-		if id := sim.NodeID(m.ID); len(m.Exits)+len(m.Warnings) > 0 && !slices.Contains(nodes, id) {
-			nodes = append(nodes, id)
-		}
-	}
-	if len(nodes) == 0 {
-		nodes = slices.Concat(r.Servers, r.Clients)
-	}
-	logs := map[sim.NodeID][]string{}
-	for _, record := range r.Trace.Records() {
-		if record.Kind == sim.KindLog {
-			logs[record.Node] = append(logs[record.Node], strings.Split(record.Text, "\n")...)
-		}
-	}
-	var blocks []string
-	for _, id := range nodes {
-		name := printable(cmp.Or(r.Trace.NodeNames[id], nodenames.Of(r.Trace).In(id.String())))
-		if lines := logs[id]; len(lines) > 0 {
-			blocks = append(blocks, "The log of "+name+" ends with:\n"+"  "+strings.Join(mapped(logTail(lines), printable), "\n  ")+"\n")
-		} else if len(r.Findings) > 0 {
-			blocks = append(blocks, name+" has printed nothing.\n")
-		}
-	}
-	return strings.Join(blocks, "\n")
-}
-
-// continuation matches the lines of a stack, and others that follow the message of an error.
-var continuation = lazyregexp.New(`^(\s|$|}|- /|Require stack:)`)
-
-// logTail returns the last lines of a log. If they begin within an error, its first lines precede them.
-func logTail(lines []string) []string {
-	const last, first = 8, 3
-	tail := max(len(lines)-last, 0)
-	head := tail
-	for head > 0 && continuation.MatchString(lines[head]) {
-		head--
-	}
-	if head+first+1 >= tail {
-		return lines[head:]
-	}
-	return slices.Concat(lines[head:head+first], []string{"…"}, lines[tail:])
 }
 
 // showTest is showHunt for a test.

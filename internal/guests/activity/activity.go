@@ -119,7 +119,7 @@ func worthListing(m *conns.Message) bool {
 // Printed reports whether a record is a node's own log line, and not the note of a stall, a kill or a test command.
 func Printed(r *sim.Record) bool {
 	_, stalls := guesttrace.DelayOf(r)
-	return r.Kind == sim.KindLog && !stalls && !strings.HasPrefix(r.Text, guesttrace.Killed) && !guesttrace.IsCommandNote(r)
+	return r.Kind == sim.KindLog && !stalls && !strings.HasPrefix(r.Text, guesttrace.Killed) && !guesttrace.IsCommandNote(r) && !guesttrace.IsNameNote(r)
 }
 
 // IsMessage reports whether the event is a message itself.

@@ -43,6 +43,14 @@ var (
 	exception   = lazyregexp.New(`^(Caused by: |Uncaught )?[\w.$]*(Error|Exception)\b`)
 )
 
+// errorLine guesses from the words of a log entry.
+var errorLine = lazyregexp.New(`(?i:(^|[^\w=/.-])(err(or)?|fatal|panic|critical|cannot|can't|could not|` +
+	`unable to|fail(ed|ure)|refused|timed out|lost)($|[^\w-]))` +
+	`|\w(Error|Exception)(:|\(|$)|\bE(CONN\w+|PIPE|TIMEDOUT)\b|\bEOF\b|i/o timeout|deadline exceeded|"s":"[EFW]"`)
+
+// ReadsAsError reports whether the text of an entry has such a word.
+func ReadsAsError(text string) bool { return errorLine.MatchString(text) }
+
 // Takes reports whether the next line of its node continues an entry.
 func (e *Entry) Takes(r *sim.Record) bool {
 	if e == nil || r.At != e.Last.At || r.Inc != e.Last.Inc || len(e.lines) >= mostLines {

@@ -13,7 +13,13 @@ type Settings struct {
 	Attempts int    // that OnFailure makes in a row; 0: no limit
 	MayEnd   bool   // exit status 0 is no failure if the program has opened no port, or has OnFailure
 
-	Addresses []Address // the fixed ones of all nodes
+	Addresses []Address  // the fixed ones of all nodes
+	Names     NameServer // nil: the node has only /etc/hosts
+	Ports     []Port     // that it reaches on localhost
+
+	ReadOnly []string // the targets of volumes that it cannot change
+	Unowned  []string // the targets of volumes that stand for a real folder, whose owner differs between machines
+	Secrets  Secrets
 
 	// Health is like Options.Health, for a server whose log says when it is ready. It sets the view field "healthy".
 	Health        []string
@@ -63,6 +69,18 @@ func (s Settings) Under(rules semantics.Rules) Settings {
 	}
 	if !rules.Has(semantics.WritableMounts) {
 		s.Layer, s.Shared, s.Env = nil, nil, nil
+	}
+	if !rules.Has(semantics.NameServer) {
+		s.Names = nil
+	}
+	if !rules.Has(semantics.PublishedPorts) {
+		s.Ports = nil
+	}
+	if !rules.Has(semantics.ReadOnlyVolumes) {
+		s.ReadOnly = nil
+	}
+	if !rules.Has(semantics.MaskedSecrets) {
+		s.Secrets = nil
 	}
 	if !rules.Has(s.ArgsRule) {
 		s.Args = nil

@@ -6,15 +6,9 @@ import (
 	"distsim/internal/evidence"
 	"distsim/internal/guests/activity"
 	"distsim/internal/guests/words"
-	"distsim/internal/lazyregexp"
 	"distsim/sim"
 	"distsim/sim/transcript/phrase"
 )
-
-// errorLine guesses from the words of a log entry.
-var errorLine = lazyregexp.New(`(?i:(^|[^\w=/.-])(err(or)?|fatal|panic|critical|cannot|can't|could not|` +
-	`unable to|fail(ed|ure)|refused|timed out|lost)($|[^\w-]))` +
-	`|\w(Error|Exception)(:|\(|$)|\bE(CONN\w+|PIPE|TIMEDOUT)\b|\bEOF\b|i/o timeout|deadline exceeded|"s":"[EFW]"`)
 
 // lastError quotes the last error that a node has logged since a fault, and its last line if that is another.
 func (c *chain) lastError(id sim.NodeID, f *sim.Struck) {
@@ -22,12 +16,12 @@ func (c *chain) lastError(id sim.NodeID, f *sim.Struck) {
 	if c.repeatedError(id) || len(log) == 0 {
 		return
 	}
-	if f == nil && !errorLine.MatchString(log[len(log)-1].String()) { // it has gone on after its errors
+	if f == nil && !activity.ReadsAsError(log[len(log)-1].String()) { // it has gone on after its errors
 		return
 	}
 	var told *activity.Entry
 	for _, e := range slices.Backward(log) {
-		if e.Last.At >= c.began(f) && errorLine.MatchString(e.String()) {
+		if e.Last.At >= c.began(f) && activity.ReadsAsError(e.String()) {
 			told = e
 			const text = "%v logged its last error at %s: %s"
 			w := c.add(id, e.Last.At, "has logged an error", text, id, phrase.Seconds(e.Last.At), quoteError(e))
@@ -71,7 +65,7 @@ func (c *chain) repeatedError(id sim.NodeID) bool {
 	var shapes []string
 	for _, e := range c.historyOf(id).log {
 		text := e.String()
-		if !errorLine.MatchString(text) {
+		if !activity.ReadsAsError(text) {
 			continue
 		}
 		shape := words.Shape(text, words.Of(text))

@@ -215,6 +215,7 @@ echo "$*" >>"$here/calls"
 case $* in
 *inspect*missing) echo "Error: no such image" >&2; exit 1 ;;
 *inspect*) echo ` + id + ` ;;
+"help build") echo --load ;;
 "save -o "*) cp "$here/image.tar" "$3" ;;
 "push "*) cp "$here"/layout/blobs/sha256/* "${5#dir:}" ;;
 "build "*) echo "$*"; [ ! -e "$here/broken" ] && echo ` + id + ` >"$5" ;;

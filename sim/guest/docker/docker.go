@@ -73,6 +73,9 @@ func (i Image) find(ctx context.Context) (*container.Image, error) {
 	if len(i.Sources) == 0 {
 		return nil, errors.New(`Image.Sources is empty; say where to look, as with "docker" or "registry"`)
 	}
+	if err := process.CanTrace(); err != nil {
+		return nil, err
+	}
 	var finder oci.Finder
 	for _, text := range i.Sources {
 		source, err := oci.ParseSource(text)

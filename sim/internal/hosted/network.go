@@ -1,6 +1,10 @@
 package hosted
 
-import "time"
+import (
+	"time"
+
+	"distsim/internal/guests"
+)
 
 // Network is the part of Kernel about the network. Nodes are the values of sim.NodeID.
 type Network interface {
@@ -9,6 +13,9 @@ type Network interface {
 
 	// Name is a node's host name: that of a named server, or else such as n2.
 	Name(node uint32) string
+
+	// Peer returns the machine of another guest, and whether its process is up. The machine is nil if there is no such guest.
+	Peer(node uint32) (m *guests.Machine, up bool)
 
 	// Recorded reports whether the trace keeps its records, and so the summaries of messages.
 	Recorded() bool

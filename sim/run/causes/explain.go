@@ -105,7 +105,7 @@ func (e *explainer) explain() *Explanation {
 		Cycle: told.Cycle, Meaning: told.Meaning, Waits: told.Waits,
 		Size: Size{len(e.result.Servers), len(e.result.Clients), len(e.plan.Faults) + len(e.plan.Overrides), e.operations(), e.records()}, Plan: e.plan}
 	if e.result.Guests.Sockets() {
-		out.commands = guesttrace.CommandLines(e.trace, e.finding.Seq)
+		out.appendix = guesttrace.Appendix(e.trace, e.finding.Seq)
 		e.explainGuests(out)
 		return out
 	}

@@ -39,8 +39,8 @@ func (x *Explanation) WriteText(w io.Writer, width int) error {
 		notes = slices.Insert(notes, 0, "")
 	}
 	heading := fmt.Sprintf("%s (%s)\n\n", x.Headline, escape.Line(x.Property))
-	if len(x.commands) > 0 {
-		heading += wrapped(x.commands, width) + "\n"
+	if len(x.appendix) > 0 {
+		heading += wrapped(x.appendix, width) + "\n"
 	}
 	if len(x.Waits) > 0 {
 		heading += wrapped(story.WaitLines(x.Waits), width) + "\n"

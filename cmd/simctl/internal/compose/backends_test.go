@@ -14,7 +14,13 @@ import (
 )
 
 // tiers is a store, a web server that asks it ten times for each request, or a client.
-const tiers = `sub ask { socket my $s, 2, 1, 0; connect $s, pack("Sna4x8", 2, 80, scalar gethostbyname shift) or return; syswrite $s, "get\n"; <$s> }
+const tiers = `sub ask {
+	my $address = gethostbyname shift or return;
+	socket my $s, 2, 1, 0;
+	connect $s, pack("Sna4x8", 2, 80, $address) or return;
+	syswrite $s, "get\n";
+	<$s>
+}
 sub record { open my $h, ">>", $ENV{SIM_HISTORY}; print $h qq({"process":$_[0],"type":"$_[1]","f":"get","key":"k","value":null}\n) }
 $SIG{PIPE} = "IGNORE";
 if ($ARGV[0] eq "user") {

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"slices"
-	"time"
 
 	"distsim/cmd/simctl/internal/compose/project"
 	"distsim/internal/guests"
@@ -13,6 +12,7 @@ import (
 	"distsim/internal/oci"
 	"distsim/internal/semantics"
 	"distsim/sim"
+	"distsim/sim/guest"
 	"distsim/sim/simtest"
 )
 
@@ -28,6 +28,9 @@ type Test struct {
 // Open finds the programs and images of a project, and prepares the disks of its databases. Its error joins all refusals.
 // progress is told of long work, and may be nil.
 func Open(ctx context.Context, p *project.Project, progress func(format string, args ...any)) (*Test, error) {
+	if err := (guest.Program{}).Internals().CanTrace(); err != nil { // before any image is pulled or built
+		return nil, err
+	}
 	cfg, err := configOf(p)
 	refusals := []error{err}
 	p, images, err := withImages(ctx, p, progress)
@@ -60,7 +63,7 @@ func Open(ctx context.Context, p *project.Project, progress func(format string, 
 		}
 	}
 	test := &Test{Config: cfg, Notes: notes, Images: images.found, Store: storeOf(p, nodes)}
-	jobs := &jobFinder{test: test, running: map[time.Duration]map[uint32]bool{}}
+	jobs := &jobFinder{test: test, running: map[jobRun]map[uint32]bool{}}
 	test.Build = func(w *sim.World) {
 		build(w, p, nodes, newScheduler(w, templates, p.Check == ""))
 		jobs.serve(w)

@@ -25,6 +25,7 @@ const (
 func configOf(p *project.Project) (simtest.Config, error) {
 	cfg := simtest.Standard()
 	cfg.Quiet = p.Recovery
+	cfg.Date = p.Date
 	cfg.FileSystem = p.FileSystem
 	cfg.FailOnExceptions = p.FailOnExceptions
 	if p.CrashClients {

@@ -26,7 +26,7 @@ func withImages(ctx context.Context, p *project.Project, progress func(string, .
 	complete := *p
 	complete.Services = slices.Clone(p.Services)
 	all := &images{ofService: map[string]*container.Image{}, volumes: map[string][]container.Volume{}}
-	finder := &oci.Finder{Sources: p.Images, Progress: progress}
+	finder := &oci.Finder{Sources: p.Images, Project: p.Name, Progress: progress}
 	var refusals []error
 	failed := map[string]bool{}
 	for i := range complete.Services {
@@ -102,6 +102,8 @@ func locateMounts(s *project.Service, image *container.Image) {
 	c := *s.Container
 	s.Container, c.Empty = &c, locateAll(c.Empty)
 	s.Volumes, s.Memory, s.Since3.ReadOnly = locateAll(s.Volumes), locateAll(s.Memory), locateAll(s.Since3.ReadOnly)
+	s.Since4.ReadOnly = locateAll(s.Since4.ReadOnly)
+	s.Unowned = locateAll(s.Unowned)
 	taken := slices.Clone(s.Volumes)
 	s.Binds = slices.Clone(s.Binds)
 	for i := range s.Binds {

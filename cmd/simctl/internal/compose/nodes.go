@@ -80,7 +80,7 @@ func (n *node) allNames() []string {
 	return n.names()
 }
 
-// hostsOf is the /etc/hosts of the node at an index. The name of a service has the addresses of all its
+// hostsOf is the /etc/hosts of the node at an index, in a run without the rule NameServer. The name of a service has the addresses of all its
 // replicas, and each node gets them in another order, as from Docker's DNS.
 func hostsOf(nodes []node, self int, namesOf func(*node) []string, addressOf func(*node) string) string {
 	var hosts strings.Builder
@@ -118,6 +118,22 @@ func fixedAddresses(nodes []node) (all []container.Address) {
 	for _, n := range nodes {
 		if fixed := n.service.Since3.Address; fixed.IsValid() && n.id != 0 {
 			all = append(all, container.Address{Node: uint32(n.id), IP: binary.BigEndian.Uint32(fixed.AsSlice())})
+		}
+	}
+	return all
+}
+
+// publishedPorts are those that a service reaches on localhost.
+func publishedPorts(s *project.Service, nodes []node) (all []container.Port) {
+	if !s.RunsOnHost() {
+		return nil
+	}
+	for _, n := range nodes {
+		for _, p := range n.service.Since4.Ports {
+			port := int(p.First) + n.replica - 1
+			if n.id.IsServer() && port <= int(p.Last) {
+				all = append(all, container.Port{UDP: p.UDP, Published: uint16(port), Target: p.Target, Node: uint32(n.id)})
+			}
 		}
 	}
 	return all

@@ -54,7 +54,7 @@ func projectIn(folder string) func(*testing.T, string) (simtest.Config, func(*si
 			t.Fatal(err)
 		}
 		if p.Images != nil {
-			p.Images[0].Path = imagesOfProjects(t)
+			p.Images[0].Path = imageOf(t, folder)
 		}
 		test, err := compose.Open(t.Context(), p, nil)
 		if err != nil {
@@ -64,9 +64,12 @@ func projectIn(folder string) func(*testing.T, string) (simtest.Config, func(*si
 	}
 }
 
-// imagesOfProjects writes a layout with those that the projects name.
-func imagesOfProjects(t *testing.T) string {
+// imageOf writes a layout with the one that a project names.
+func imageOf(t *testing.T, project string) string {
 	t.Helper()
+	if project == "proxied" {
+		return ocitest.Images{"example/perl": ocitest.Image(ocitest.Config{}, ocitest.Base(t, "perl", "grep"))}.Layout(t.TempDir())
+	}
 	system := ocitest.Base(t, strings.Fields("chown date mkdir redis-cli redis-server setpriv sync timeout tr")...)
 	config := ocitest.Config{Volumes: map[string]struct{}{"/data": {}}}
 	return ocitest.Images{"example/redis": ocitest.Image(config, system)}.Layout(t.TempDir())

@@ -23,8 +23,9 @@ import (
 // A source is what it takes to load a project again.
 type source struct {
 	files, profiles []string
-	envFiles        []string          // that the user has named; a plan has their values instead
+	envFiles        []string          // that the user has named; a plan names them only if it has secrets
 	variables       map[string]string // nil: those of the environment and of .env
+	secrets         map[string]string // the digests of further variables, whose values are the user's own
 }
 
 // The parameters of a source. Lists have commas, and all texts have %XX for a byte that needs it.
@@ -33,13 +34,17 @@ const (
 	filesParam     = "files"
 	profilesParam  = "profiles"
 	variablePrefix = "env."
+	secretPrefix   = "secret."
+	envFilesParam  = "env_files"
 
-	sourceFormat = "1"
+	sourceFormat  = "1"
+	secretsFormat = "2" // adds the last two parameters
 )
 
 // NamesProject reports whether a parameter is one of Subject.Project.
 func NamesProject(param string) bool {
-	return param == formatParam || param == filesParam || param == profilesParam || strings.HasPrefix(param, variablePrefix)
+	isVariable := strings.HasPrefix(param, variablePrefix) || strings.HasPrefix(param, secretPrefix)
+	return isVariable || slices.Contains([]string{formatParam, filesParam, profilesParam, envFilesParam}, param)
 }
 
 func (s source) params() scenarios.Values {
@@ -49,6 +54,16 @@ func (s source) params() scenarios.Values {
 	}
 	for _, name := range slices.Sorted(maps.Keys(s.variables)) {
 		params = append(params, scenarios.Value{Name: variablePrefix + name, Text: encode(s.variables[name])})
+	}
+	if len(s.secrets) == 0 {
+		return params
+	}
+	params[0].Text = secretsFormat
+	for _, name := range slices.Sorted(maps.Keys(s.secrets)) {
+		params = append(params, scenarios.Value{Name: secretPrefix + name, Text: s.secrets[name]})
+	}
+	if files := localFiles(s.envFiles); files != nil {
+		params = append(params, scenarios.Value{Name: envFilesParam, Text: encodeList(files)})
 	}
 	return params
 }
@@ -79,18 +94,24 @@ func encodeList(texts []string) string {
 func sourceOf(params scenarios.Values) (s source, err error) {
 	for _, p := range params {
 		name, isVariable := strings.CutPrefix(p.Name, variablePrefix)
-		if s.variables == nil && (isVariable || p.Name == formatParam) {
+		secret, isSecret := strings.CutPrefix(p.Name, secretPrefix)
+		if s.variables == nil && (isVariable || isSecret || p.Name == formatParam) {
 			s.variables = map[string]string{}
+			s.secrets = map[string]string{}
 		}
 		switch {
 		case isVariable:
 			s.variables[name], err = url.PathUnescape(p.Text)
+		case isSecret:
+			s.secrets[secret] = p.Text
+		case p.Name == envFilesParam:
+			s.envFiles, err = decodeList(p.Text)
 		case p.Name == filesParam:
 			s.files, err = decodeList(p.Text)
 		case p.Name == profilesParam:
 			s.profiles, err = decodeList(p.Text)
-		case p.Name == formatParam && p.Text != sourceFormat:
-			return s, paramError{p.Name, fmt.Errorf("it is %q, but this simctl reads %s; use the one that wrote the plan", p.Text, sourceFormat)}
+		case p.Name == formatParam && p.Text != sourceFormat && p.Text != secretsFormat:
+			return s, paramError{p.Name, fmt.Errorf("it is %q, but this simctl reads %s and %s; use the one that wrote the plan", p.Text, sourceFormat, secretsFormat)}
 		}
 		if err != nil {
 			return s, paramError{p.Name, fmt.Errorf("%w; write a percent sign as %%25", err)}
@@ -130,6 +151,9 @@ func (e paramError) PlanKeys() []string { return []string{"params", e.name} }
 // Unless the result is as it was recorded, the environment supplies the variables that the source lacks: an edit may use new ones.
 func (s source) load(e *Env, plan string, asRecorded func(*project.Project) bool) (*project.Project, error) {
 	dir, err := s.folder(e, plan)
+	if err == nil {
+		s, err = s.withSecrets(e, dir)
+	}
 	if err != nil {
 		return nil, err
 	}

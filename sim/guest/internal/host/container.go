@@ -114,7 +114,7 @@ func (n *node) beginCommand() {
 	if n.isProbe() {
 		input = guests.ProbeRun{}
 	} else if c := n.spec.Container; c != nil && c.Operation != nil {
-		input = c.Operation
+		input = c.Operation.Masked(n.settings.Secrets)
 	}
 	if input != nil {
 		n.command = n.proc.Invoke(n.proc.NextOp(), input)

@@ -23,7 +23,10 @@
 //	expand.go   replaces the placeholders in arguments and variables
 //	start.go    compiles and starts a process, and attaches a debugger
 //	account.go  counts its work, and limits its CPU time
-//	address.go  the fixed addresses of services
+//	address.go  the addresses of services
+//	names.go    their name server
+//	ports.go    their ports on localhost
+//	permissions.go  the accesses that Docker would refuse
 //	end.go      SIGTERM, exits, crashes and hangs
 //	policy.go   whether a service starts again after an exit
 //	trouble.go  tells trouble of the real machine from a failure of the program

@@ -2,6 +2,7 @@ package host
 
 import (
 	"bytes"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
@@ -81,7 +82,7 @@ func (n *node) endHistory() bool {
 }
 
 func (n *node) historyLine(thread int64, line []byte) {
-	e, ok, err := jepsen.ParseEvent(line)
+	e, ok, err := jepsen.ParseEvent(n.maskJSON(line))
 	switch {
 	case ok && e.Type == "invoke":
 		err = n.invoke(thread, &e)
@@ -93,6 +94,15 @@ func (n *node) historyLine(thread int64, line []byte) {
 	} else if ok {
 		n.remember(guests.Recorded{Line: slices.Clone(line)})
 	}
+}
+
+// maskJSON masks the secrets in a line, unless they are a part of its syntax, as in a number.
+func (n *node) maskJSON(line []byte) []byte {
+	masked := n.settings.Secrets.Mask(line)
+	if !bytes.Equal(masked, line) && json.Valid(line) && !json.Valid(masked) {
+		return line
+	}
+	return masked
 }
 
 func (n *node) invoke(thread int64, e *jepsen.Event) error {
@@ -158,7 +168,7 @@ func (r *recorder) caller(process string) *caller {
 // misused ends the run with an error of the test, which is no verdict on the system.
 func (n *node) misused(line []byte, problem error) {
 	const shown = 300
-	quoted := fmt.Sprintf("%#.*q", shown, bytes.TrimSpace(line))
+	quoted := fmt.Sprintf("%#.*q", shown, bytes.TrimSpace(n.settings.Secrets.Mask(line)))
 	if len(line) > shown {
 		quoted += "…"
 	}

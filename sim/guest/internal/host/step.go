@@ -15,9 +15,9 @@ func (n *node) tell(m *wire.Message) {
 			return
 		}
 	}
-	if m.Kind.OfNetwork() && n.settings.Addresses != nil {
+	if m.Kind.OfNetwork() && m.Peer != 0 && n.spec.Container != nil {
 		translated := *m
-		translated.Peer = n.toProgram(m.Peer)
+		translated.Peer = n.source(m)
 		m = &translated
 	}
 	if !n.ended {

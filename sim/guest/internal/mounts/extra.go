@@ -26,6 +26,9 @@ type Internals[P any] interface {
 	// Executable is the path or name of a native program on the machine.
 	Executable() string
 
+	// CanTrace says why this machine cannot run native programs, or is nil.
+	CanTrace() error
+
 	// Address is what {ip} stands for on the node with a sim.NodeID.
 	Address(node uint32) string
 

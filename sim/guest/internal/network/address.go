@@ -28,8 +28,10 @@ func Address(id sim.NodeID) wire.Addr {
 }
 
 // IP spells the address of a node.
-func IP(id sim.NodeID) string {
-	ip := Address(id).IP()
+func IP(id sim.NodeID) string { return FormatIP(Address(id).IP()) }
+
+// FormatIP spells an address.
+func FormatIP(ip uint32) string {
 	return fmt.Sprintf("%d.%d.%d.%d", ip>>24, byte(ip>>16), byte(ip>>8), byte(ip))
 }
 

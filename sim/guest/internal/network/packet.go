@@ -50,6 +50,24 @@ type packet struct {
 	held   time.Duration // how long ago
 
 	aside hosted.Aside // in a recorded run: the *guests.Payload of a segment with data, or the *decoder of a Syn; in any run: byFault
+
+	blanked hosted.Aside // the data without its secrets; nil if it has none
+}
+
+// blank returns the field blanked for some data.
+func (s *Stack) blank(data []byte) hosted.Aside {
+	if blanked := s.Secrets.Blank(data); blanked != nil {
+		return asideOf(blanked)
+	}
+	return nil
+}
+
+// shown is the data as plans and reports may quote it.
+func shown(data []byte, blanked hosted.Aside) []byte {
+	if blanked == nil {
+		return data
+	}
+	return blanked().([]byte)[:len(data)]
 }
 
 func (p *packet) TypeName() string { return p.name }
@@ -59,7 +77,7 @@ func (p *packet) NewData() []byte {
 	if p.udp || p.resent {
 		return nil
 	}
-	return p.data
+	return shown(p.data, p.blanked)
 }
 
 // Size includes the headers that the payload would have on Ethernet.
@@ -121,7 +139,7 @@ func (p *packet) Payload() guests.Payload {
 	case len(p.data) == 0:
 		return guests.Payload{Title: titles[p.name]}
 	case p.aside == nil:
-		return guests.Payload{Title: plainTitle(p.data)}
+		return guests.Payload{Title: plainTitle(shown(p.data, p.blanked))}
 	case p.injected():
 		return guests.Payload{Title: "(cut short)", Fragment: true}
 	}

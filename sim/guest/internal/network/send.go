@@ -40,6 +40,7 @@ type segment struct {
 	name    string
 	data    []byte
 	aside   hosted.Aside
+	blanked hosted.Aside
 	sentAt  time.Duration // the latest time
 	due     bool          // it is new, or taken for lost
 	arrived bool          // ahead of an earlier one
@@ -74,6 +75,7 @@ func (c *conn) flushData() {
 	for i := range c.flight {
 		if g := &c.flight[i]; g.due {
 			p := &packet{name: g.name, data: g.data, aside: g.aside, last: g.last, seq: c.firstSeq() + int64(i), resent: g.sentAt != 0, stamp: c.stack.now()}
+			p.blanked = g.blanked
 			g.due, g.sentAt = false, p.stamp
 			p.asks = c.lingers || c.sendBuffer != 0 && c.sent-c.acked >= c.sendBuffer.Step()
 			c.transmit(p)
@@ -88,8 +90,9 @@ func (c *conn) cutSegments() {
 		n := min(len(c.unsent), maxSegment, int(c.limit-c.sent))
 		c.finSent = c.shut && n == len(c.unsent)
 		g := segment{name: c.name, data: c.unsent[:n:n], last: c.finSent}
+		g.blanked = c.stack.blank(g.data)
 		if c.decoder != nil {
-			payload := c.decode(g.data)
+			payload := c.decode(shown(g.data, g.blanked))
 			g.aside = asideOf(&payload)
 			c.watch(false, payload.Title)
 		}

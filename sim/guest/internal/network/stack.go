@@ -13,6 +13,7 @@ import (
 	"strconv"
 	"time"
 
+	"distsim/internal/guests/container"
 	"distsim/internal/semantics"
 	"distsim/sim"
 	"distsim/sim/guest/internal/system/wire"
@@ -30,9 +31,10 @@ const (
 
 // Stack is the network of one incarnation. Apply and Handle change its state; Flush sends what follows from that.
 type Stack struct {
-	TimeWait *TimeWait       // of its machine; may be nil
-	Rules    semantics.Rules // select its timeouts
-	Decodes  bool            // its segments have their parts also in a run that is not recorded
+	TimeWait *TimeWait         // of its machine; may be nil
+	Rules    semantics.Rules   // select its timeouts
+	Decodes  bool              // its segments have their parts also in a run that is not recorded
+	Secrets  container.Secrets // only the receiving program sees them
 
 	// Watch, if set, gets the title of each new segment with data, in a recorded run.
 	Watch func(connection int64, incoming bool, title string)

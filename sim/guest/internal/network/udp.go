@@ -14,6 +14,7 @@ func (s *Stack) sendDatagram(m *wire.Message) {
 	p := &packet{name: unreachable, udp: true, seq: m.ID, from: m.Local.Port(), to: m.Peer.Port()}
 	if m.Kind == wire.Datagram {
 		p.name, p.data, p.asks = s.name("udp", servicePort(p.from, p.to)), slices.Clone(m.Data), m.N == 1
+		p.blanked = s.blank(p.data)
 	}
 	s.Flush() // what was written before leaves before
 	s.send(s.nodeAt(m.Peer), p)

@@ -35,6 +35,17 @@ const containerCapabilities capabilities = 1<<unix.CAP_CHOWN | 1<<unix.CAP_DAC_O
 
 func (c *credentials) can(capability int) bool { return c.effective>>capability&1 == 1 }
 
+// InGroup implements linux.Tracer.
+func (k *tracer) InGroup(gid uint32) bool {
+	return k.running != nil && slices.Contains(k.running.p.groups, gid)
+}
+
+// Privileged implements linux.Tracer.
+func (k *tracer) Privileged() bool {
+	const overriding = 1<<unix.CAP_CHOWN | 1<<unix.CAP_DAC_OVERRIDE | 1<<unix.CAP_FOWNER
+	return k.running == nil || k.running.p.effective&overriding != 0
+}
+
 // firstCredentials are those of a process without a parent, before its execve.
 func (k *tracer) firstCredentials() credentials {
 	if k.Image == nil {

@@ -110,6 +110,7 @@ func (s *service) readBuild() *oci.Build {
 		Context: cmp.Or(s.context(), c.Context), Inline: c.DockerfileInline, Target: c.Target,
 		Args: map[string]string{}, Contexts: map[string]string{}, Secrets: map[string]string{},
 	}
+	b.Flags = s.buildFlags()
 	b.Dockerfile = c.Dockerfile
 	if b.Dockerfile != "" && s.context() != "" {
 		b.Dockerfile = s.onHost(s.context(), c.Dockerfile)
@@ -143,6 +144,32 @@ func (s *service) readBuild() *oci.Build {
 		b.Secrets[cmp.Or(use.Target, use.Source)] = content
 	}
 	return b
+}
+
+// buildFlags are for the keys that docker, podman and buildah spell alike.
+func (s *service) buildFlags() (flags []string) {
+	c := s.config.Build
+	if c.Network != "" && c.Network != "default" {
+		flags = append(flags, "--network="+c.Network)
+	}
+	if c.ShmSize > 0 {
+		flags = append(flags, fmt.Sprintf("--shm-size=%d", c.ShmSize))
+	}
+	for _, host := range c.ExtraHosts.AsList(":") {
+		flags = append(flags, "--add-host="+host)
+	}
+	for _, key := range c.SSH {
+		flag := "--ssh=" + key.ID
+		if key.Path != "" {
+			flag += "=" + s.onHost(s.dir, key.Path)
+		}
+		flags = append(flags, flag)
+	}
+	for name, limit := range c.Ulimits {
+		flags = append(flags, fmt.Sprintf("--ulimit=%s=%d:%d", name, cmp.Or(limit.Single, limit.Soft), cmp.Or(limit.Single, limit.Hard)))
+	}
+	slices.Sort(flags)
+	return flags
 }
 
 // imageTreatment is what becomes of a key in a service that runs an image.

@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 	"unicode"
 
 	"go.yaml.in/yaml/v4"
@@ -155,6 +156,7 @@ func (d *drafter) write(request Request) (string, error) {
 	}
 	d.draftTest(p)
 	d.add("", fmt.Sprintf("x-sim:\n  version: %d", xSimVersion), "")
+	d.draftDate(p)
 	text := head + render(d.document)
 	for i, line := range strings.Split(text, "\n") {
 		if strings.Contains(line, ": "+todo) && !strings.HasPrefix(strings.TrimSpace(line), "#") {
@@ -221,6 +223,9 @@ func (d *drafter) draftServices() (*Project, error) {
 	}
 	if err := d.reload(); err != nil {
 		return p, err
+	}
+	for _, advice := range d.advice {
+		d.Others = append(d.Others, "Check "+advice+".")
 	}
 	for _, r := range d.refusals {
 		switch {
@@ -372,6 +377,14 @@ func (d *drafter) draftBuild(s *service) {
 	for _, name := range s.lostEnv(image) {
 		value := s.translate(image, image.env[name])
 		d.add(s.Name, fmt.Sprintf("environment:\n  %s: %s", quote(name), quote(value)), "From the Dockerfile's ENV.")
+	}
+}
+
+// draftDate chooses a full hour that is one to two hours ahead, so that it also suits a certificate which is yet to be made.
+func (d *drafter) draftDate(p *Project) {
+	if p.Date.IsZero() {
+		date := time.Now().UTC().Add(2 * time.Hour).Truncate(time.Hour)
+		d.add("", "x-sim:\n  date: "+date.Format(time.RFC3339), "When each run begins. Certificates must be valid then.")
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 )
@@ -51,7 +52,7 @@ CMD wrong
   search: {image: elasticsearch, privileged: true}
 `}.write(t)
 	draft, text := initialize(t, Request{Dir: dir})
-	equal(t, "file", text, `# What simctl test needs beyond compose.yaml. Docker does not read this file. See docs/compose.md.
+	equal(t, "file", regexp.MustCompile(`date: \S+`).ReplaceAllString(text, "date: SOON"), `# What simctl test needs beyond compose.yaml. Docker does not read this file. See docs/compose.md.
 services:
   cache:
     # The installed server. Note that valkey/valkey is another server than Redis, and may fail in other ways.
@@ -80,6 +81,8 @@ services:
     x-sim: {role: probe}
 x-sim:
   version: 1
+  # When each run begins. Certificates must be valid then.
+  date: SOON
 `)
 	equal(t, "message", draft.String(), `wrote compose.sim.yaml
 

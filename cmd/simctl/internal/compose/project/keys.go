@@ -34,13 +34,13 @@ var rules = []rule{
 	{"", "services include name networks volumes secrets configs x-sim", honoured, ""},
 	{"", "version models", ignored, ""},
 	{"", "jobs", refused, "jobs are not run; make it a service that others await with service_completed_successfully"},
-	{"x-sim", "check faults recovery crash_clients file_system exceptions images", honoured, ""},
+	{"x-sim", "check faults recovery crash_clients file_system exceptions images date", honoured, ""},
 	{"x-sim", "version", ignored, ""}, // checkVersions has read it
 	{"include.[]", "path env_file project_directory", honoured, ""},
 
 	{"services.*", "build command configs container_name depends_on deploy entrypoint env_file environment extends extra_hosts healthcheck " +
-		"hostname image init links networks profiles restart scale secrets stop_grace_period stop_signal tmpfs volumes working_dir x-sim", honoured, ""},
-	{"services.*", "annotations attach develop expose label_file labels logging platform ports pull_policy pull_refresh_after", ignored, ""},
+		"hostname image init links networks ports profiles restart scale secrets stop_grace_period stop_signal tmpfs volumes working_dir x-sim", honoured, ""},
+	{"services.*", "annotations attach develop expose label_file labels logging platform pull_policy pull_refresh_after", ignored, ""},
 	{"services.*", "blkio_config cpu_count cpu_percent cpu_period cpu_quota cpu_rt_period cpu_rt_runtime cpu_shares cpus cpuset " +
 		"mem_limit mem_reservation mem_swappiness memswap_limit oom_kill_disable oom_score_adj pids_limit shm_size storage_opt ulimits",
 		noted, "limits on resources are not simulated"},
@@ -59,11 +59,14 @@ var rules = []rule{
 	{"services.*", "volumes_from", refused, "nodes share no disk"},
 
 	{"services.*.x-sim", "role protect", honoured, ""},
-	{"services.*.build", "additional_contexts args context dockerfile dockerfile_inline secrets target", honoured, ""},
+	{"services.*.build", "additional_contexts args context dockerfile dockerfile_inline extra_hosts network secrets shm_size ssh target ulimits", honoured, ""},
 	{"services.*.build.secrets.[]", "source target", honoured, ""},
 	{"services.*.build.secrets.[]", "uid gid mode", ignored, ""},
-	{"services.*.build", "cache_from cache_to entitlements extra_hosts isolation labels network no_cache no_cache_filter " +
-		"platforms privileged provenance pull sbom shm_size ssh tags ulimits", ignored, ""},
+	{"services.*.build", "cache_from cache_to entitlements isolation labels no_cache no_cache_filter " +
+		"platforms privileged provenance pull sbom tags", ignored, ""},
+	{"services.*.build.ulimits.*", "hard soft", honoured, ""},
+	{"services.*.ports.[]", "protocol published target", honoured, ""},
+	{"services.*.ports.[]", "app_protocol host_ip mode name", ignored, ""},
 	{"services.*.configs.[]", "source target mode", honoured, ""},
 	{"services.*.configs.[]", "uid gid", ignored, ""},
 	{"services.*.secrets.[]", "source target mode", honoured, ""},
@@ -117,7 +120,10 @@ func ruleFor(path []string) (found rule, known []string) {
 }
 
 // onlyForImages has the keys that are ignored without x-sim.images, so that their variables need not be set.
-var onlyForImages = []string{"services.*.init", "services.*.build.additional_contexts", "services.*.build.secrets"}
+var onlyForImages = []string{
+	"services.*.init", "services.*.build.additional_contexts", "services.*.build.secrets", "services.*.build.extra_hosts",
+	"services.*.build.network", "services.*.build.shm_size", "services.*.build.ssh", "services.*.build.ulimits",
+}
 
 // keeps reports whether compose-go gets a key. It refuses an unknown one, which no later file can take back.
 func (s source) keeps(path []string, value *yaml.Node) bool {
@@ -132,6 +138,10 @@ func (s source) keeps(path []string, value *yaml.Node) bool {
 		s.refuseOnce(path, "only the project's own files can set it, and "+s.file+" is included")
 		return false
 	case !s.hasImages && slices.ContainsFunc(onlyForImages, func(pattern string) bool { return matches(path, pattern) }):
+		return false
+	case s.hasImages && found.treatment == ignored && matches(path, "services.*.build.*"):
+		const why = "builds do not get them"
+		s.ignored[why] = append(s.ignored[why], strings.Join(path, "."))
 		return false
 	case known == nil:
 		return found.treatment != ignored

@@ -64,6 +64,9 @@ type reader struct {
 	unset  map[string]place  // those that were missing, and had no default
 	places places
 
+	secrets map[string]string // the content of those that services use, by name
+	advice  []string          // the notes that Init repeats
+
 	hasImages, usesOwn bool // see runsImages and withOwnVariables
 	sources            []oci.Source
 
@@ -90,6 +93,9 @@ func Load(request Request) (*Project, error) {
 		return nil, &Refused{r.refusals, r.places, p.Files, r.unread}
 	}
 	r.recordVariables(p)
+	r.findSecrets(p)
+	name, _ := r.own(projectVariable)
+	p.Name = cmp.Or(name, r.name)
 	return p, nil
 }
 
@@ -128,6 +134,7 @@ func (in *input) newReader(variables lookup) *reader {
 		lookup:  variables,
 		name:    loader.NormalizeProjectName(filepath.Base(in.dir)),
 		used:    map[string]string{},
+		secrets: map[string]string{},
 		unset:   map[string]place{},
 		places:  places{},
 		ignored: map[string][]string{},

@@ -10,6 +10,7 @@ import (
 	"unicode/utf16"
 
 	"distsim/faults"
+	"distsim/internal/guests/container"
 )
 
 func TestReadsAWholeProject(t *testing.T) {
@@ -56,6 +57,7 @@ configs: {motd: {content: "costs $$1"}}
 	p.places = nil
 	equal(t, "project", p, &Project{
 		Dir: p.Dir, Files: []string{"compose.yaml"}, Variables: map[string]string{},
+		Name: "shop", Masked: container.Secrets{{Name: "password", Value: []byte("s3cret")}},
 		Check: "kv", Faults: []faults.Kind{DefaultFaults, "sync_fail"}, Recovery: 20 * time.Minute, CrashClients: true,
 		Services: []Service{
 			{Name: "audit", Role: Audit, Replicas: 1, Command: []string{"./audit.sh"}, Dir: Folder},
@@ -112,7 +114,7 @@ func TestFormsGiveTheSameServices(t *testing.T) {
 			with("sub/db.yaml", "services: {db: {image: wrong}}").with("sub/db2.yaml", "services: {db: {image: $T_IMAGE}}"),
 		"extends what is included": services("  web: {extends: base}\ninclude: [base.yaml]").
 			with("base.yaml", "services:\n  base: {"+web+"}"+db).with(SimFile, "services: {base: !reset null}"),
-		"ignored keys": services("  web: {" + web + ", ports: ['${T_NO:?}:1'], label_file: /nowhere, privileged: false, x-other: 1}" + db + "\nversion: '3'"),
+		"ignored keys": services("  web: {" + web + ", expose: ['${T_NO:?}'], label_file: /nowhere, privileged: false, x-other: 1}" + db + "\nversion: '3'"),
 		"left out": services("  web: {" + strings.Replace(web, "[db]", "{db: {condition: service_started}, tool: {condition: service_started, required: false}}", 1) + "}" +
 			db + "\n  tool: {image: x, profiles: [debug], privileged: true}"),
 	} {
@@ -338,7 +340,9 @@ func TestNotes(t *testing.T) {
 		"services.s.command: as in Compose, no shell runs it":                   services("  s: {command: a && b}"),
 		"services.s.command: it has a no-break space":                           services("  s: {command: a\u00a0b}"),
 		"./data is not used; the server starts without data":                    services("  s: {image: postgres, volumes: ['./data:/var/lib/postgresql/data']}"),
-		"other nodes do not see what it writes to /out":                         services("  s: {command: a, scale: 2, volumes: ['./out:/out']}").with("out/a", ""),
+		"other nodes do not see what it writes to /out":                         services("  s: {command: a, scale: 2, volumes: ['./out:/out']}").with("out", ""),
+		"it starts with the files in ./out; if that is data":                    services("  s: {command: a, volumes: ['./out:/out']}").with("out/a", ""),
+		"a range can have at most 32 ports":                                     services("  s: {command: a, ports: ['1000-2000:1000-2000']}"),
 		"the volume rows starts empty":                                          services("  s: {command: a, volumes: ['rows:/v']}\nvolumes: {rows: {external: true}}"),
 		"db is left out, so s starts without it":                                services("  s: {command: a, depends_on: [db]}\n  db: {image: mysql, scale: 0}"),
 		"ENTRYPOINT is not run":                                                 services("  s: {command: a, build: .}").with("Dockerfile", "FROM x\nENTRYPOINT [\"e\"]"),

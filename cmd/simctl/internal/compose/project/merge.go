@@ -171,6 +171,9 @@ func (s source) resolve(n *yaml.Node, path []string) (*yaml.Node, error) {
 	if n.Tag == resetTag && matches(path, "services.*.environment.*") && path[3] != "[]" {
 		return quoted(resetVariable), nil
 	}
+	if matches(path, "services.*.ports") {
+		return s.resolvePorts(n), nil
+	}
 	out := *n
 	out.Content = nil
 	switch n.Kind {

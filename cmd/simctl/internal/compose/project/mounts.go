@@ -43,6 +43,11 @@ func (s *service) readVolumes() {
 			s.refuse("volumes", fmt.Sprintf("%s has the type %s, but a node has only bind mounts, tmpfs and folders on its disk", mount.Target, mount.Type), ownVolume(mount.Target))
 		}
 	}
+	for _, mount := range mounts {
+		if mount.ReadOnly && s.Image == "" && slices.Contains(s.Volumes, mount.Target) {
+			s.Since4.ReadOnly = append(s.Since4.ReadOnly, mount.Target)
+		}
+	}
 	if len(s.dropped) > 0 {
 		add := s.remaining(mounts)
 		for _, refusal := range s.dropped {
@@ -126,6 +131,7 @@ func (s *service) readBind(mount types.ServiceVolumeConfig) {
 		s.drop(target, Folder+" is the project's folder; mount "+shown+" elsewhere")
 	case info.IsDir() && !mount.ReadOnly && s.mayWrite(resolved, target) && isBare(resolved):
 		s.addEmptyFolder(target)
+		s.Unowned = append(s.Unowned, target)
 		s.shares = append(s.shares, share{volume: shown, target: target, writes: true})
 	default:
 		s.Binds = append(s.Binds, Bind{Source: resolved, Target: target})
@@ -133,7 +139,20 @@ func (s *service) readBind(mount types.ServiceVolumeConfig) {
 		if info.IsDir() && isBare(resolved) { // it may be for the output of another service
 			s.shares = append(s.shares, share{volume: shown, target: target, writes: false})
 		}
+		if info.IsDir() && !mount.ReadOnly && s.Role == Server && s.mayWrite(resolved, target) {
+			s.noteData(resolved, shown, target)
+		}
 	}
+}
+
+// noteData names a writable folder with files. If docker compose up has left those, the test depends on who runs it.
+func (s *service) noteData(source, shown, target string) {
+	start := "it starts with the files in " + shown
+	if _, err := os.ReadDir(source); err != nil {
+		start = shown + " cannot be read, and so looks empty"
+	}
+	s.note("volumes", "%s; if that is data from docker compose up, start empty with `%s` in %s; if it only reads there, add :ro", start, ownVolume(target), SimFile)
+	s.advice = append(s.advice, s.notes[len(s.notes)-1])
 }
 
 // addEmptyFolder adds a volume that no image fills.
@@ -187,6 +206,7 @@ func isBare(dir string) bool {
 // lists all the others, once they are known.
 func (s *service) drop(target, why string) {
 	s.refuse("volumes", why, "")
+	s.advice = append(s.advice, fmt.Sprintf("services.%s.volumes: the mount at %s is left out: %s", s.Name, target, why))
 	s.dropped[target] = s.refusals[len(s.refusals)-1]
 }
 
@@ -289,6 +309,9 @@ func (s *service) readFile(key, dir string, use types.FileReferenceConfig, objec
 		s.Files = map[string]string{}
 	}
 	s.Files[path.Clean(target)] = s.spendOnValue(content)
+	if key == "secrets" {
+		s.secrets[use.Source] = content
+	}
 	if use.Mode != nil && *use.Mode&0o111 != 0 {
 		s.note(key, "%s is not executable here; use a bind mount, or run it with its interpreter", target)
 	}

@@ -17,6 +17,8 @@
 //	container.go   services that run their images
 //	mounts.go      volumes, tmpfs, secrets and configs
 //	shares.go      the volumes that services share
+//	ports.go       published ports
+//	secrets.go     the values that no plan or report may have
 //	relations.go   what holds between services
 //	refusal.go     refusals, and the YAML that they ask for
 //	dockerfile.go  what a Dockerfile says about running its image
@@ -54,7 +56,12 @@ type Project struct {
 
 	Unsimulated []string `json:"-"` // the keys that could change a verdict under Docker, such as services.web.mem_limit
 
+	Name    string            `json:"-"` // with which Compose begins the names of the images that it builds
+	Secrets []string          `json:"-"` // the names of those Variables of which plans have only digests, sorted
+	Masked  container.Secrets `json:"-"` // the values that runs do not record
+
 	// The keys of x-sim.
+	Date             time.Time     `json:",omitzero"` // zero: the default
 	Check            string        // "": assertions and exit statuses only
 	Faults           []faults.Kind // nil: the default ones
 	Recovery         time.Duration // 0: the default
@@ -121,8 +128,16 @@ type Service struct {
 
 	DependsOn []Dependency // by name, on active services only
 
+	Unowned []string `json:"-"` // the Volumes that stand for an empty folder of the machine
+
 	Since3 Since3 `json:",omitzero"`
+	Since4 Since4 `json:",omitzero"`
 }
+
+// RunsOnHost reports whether it stands for a test that runs beside Docker, and so reaches the published ports.
+func (s *Service) RunsOnHost() bool { return s.Container == nil && s.isTest() }
+
+func (s *Service) isTest() bool { return s.Role != Server && s.Role != SetupJob }
 
 // A Container names the image of a service, and has what the service sets in place of the image's settings.
 // Until that is found, the Command, Dir, Env, Health and Volumes of the service lack what the image adds.
@@ -155,6 +170,18 @@ type Since3 struct {
 	ReadOnly []string // the targets of Binds that it cannot write to, and perhaps Folder
 
 	Container string // the names of its containers without their numbers, such as shop-web-; "": it has none
+}
+
+// Since4 is like Since3, for semantics 4.
+type Since4 struct {
+	Ports    []Port
+	ReadOnly []string // the targets of Volumes that it cannot write to
+}
+
+// A Port of a service is published on localhost. Its replicas take one each, from First to Last.
+type Port struct {
+	First, Last, Target uint16
+	UDP                 bool
 }
 
 // A Bind shows a real file or folder in a node.

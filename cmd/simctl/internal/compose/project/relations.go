@@ -23,8 +23,10 @@ func (r *reader) relate() {
 		}
 		s.readDependencies()
 		s.readRestart()
+		s.noteLocalhost()
 	}
 	r.checkCycles(active)
+	checkNames(active)
 	r.readAliases(active)
 	readAddresses(active)
 	r.nameContainers(active)
@@ -165,33 +167,14 @@ func (r *reader) checkCycles(active []*service) {
 
 var hostName = lazyregexp.New(`^[\w.-]{1,253}$`)
 
-// readAliases gives each name to one service. Names of hosts ignore case.
-func (r *reader) readAliases(active []*service) {
+// checkNames refuses services and replicas that reports could not tell apart. Names of hosts ignore case.
+func checkNames(active []*service) {
 	owners := map[string]*service{}
-	claim := func(owner *service, name string, by *service, key ...string) (isNew bool) {
-		other := owners[strings.ToLower(name)]
-		switch {
-		case name == "" || other == owner:
-		case key != nil && !hostName.MatchString(name):
-			by.refuse(strings.Join(key, "."), fmt.Sprintf("%q is no host name", name), reset(key))
-		case other == nil:
-			owners[strings.ToLower(name)] = owner
-			return true
-		case key == nil:
-			by.refuse("", "its name differs only in case from that of "+other.Name+"; rename one", "")
-		default:
-			by.refuse(strings.Join(key, "."), fmt.Sprintf("%s is already a name of the service %s, and all services are in one network", name, other.Name), reset(key))
-		}
-		return false
-	}
-	alias := func(owner *service, name string, by *service, key ...string) {
-		if claim(owner, name, by, key...) {
-			owner.Aliases = append(owner.Aliases, name)
-			slices.Sort(owner.Aliases)
-		}
-	}
 	for _, s := range active {
-		claim(s, s.Name, s)
+		if other := owners[strings.ToLower(s.Name)]; other != nil {
+			s.refuse("", "its name differs only in case from that of "+other.Name+"; rename one", "")
+		}
+		owners[strings.ToLower(s.Name)] = s
 	}
 	for _, s := range active {
 		for _, name := range s.replicaNames() {
@@ -199,6 +182,39 @@ func (r *reader) readAliases(active []*service) {
 				s.refuse(s.replicasKey(), fmt.Sprintf("its replica %s would have the name of the service %s; rename one of them", name, other.Name), "")
 			}
 			owners[strings.ToLower(name)] = s
+		}
+	}
+}
+
+// hasName reports whether the others reach a service, or one of its replicas, by a name.
+func (s *service) hasName(name string) bool {
+	names := slices.Concat([]string{s.Name}, s.replicaNames(), s.claimed)
+	return slices.ContainsFunc(names, func(own string) bool { return strings.EqualFold(own, name) })
+}
+
+// readAliases gives the services their further names. As under Docker, those in one network can share a name. Others
+// cannot, and neither can a link, since here all callers get the same addresses.
+func (r *reader) readAliases(active []*service) {
+	claim := func(owner *service, name string, by *service, key ...string) (isNew bool) {
+		rival := slices.IndexFunc(active, func(other *service) bool {
+			return other.hasName(name) && (key[0] == "links" || !other.sharesNetwork(owner))
+		})
+		switch {
+		case name == "" || owner.hasName(name):
+		case !hostName.MatchString(name):
+			by.refuse(strings.Join(key, "."), fmt.Sprintf("%q is no host name", name), reset(key))
+		case rival >= 0:
+			by.refuse(strings.Join(key, "."), fmt.Sprintf("%s is already a name of the service %s, and all services are in one network", name, active[rival].Name), reset(key))
+		default:
+			owner.claimed = append(owner.claimed, name)
+			return true
+		}
+		return false
+	}
+	alias := func(owner *service, name string, by *service, key ...string) {
+		if claim(owner, name, by, key...) {
+			owner.Aliases = append(owner.Aliases, name)
+			slices.Sort(owner.Aliases)
 		}
 	}
 	for _, s := range active {
@@ -285,18 +301,23 @@ func (r *reader) freeName(name string) string {
 	return name
 }
 
-func (r *reader) noteNetworks(active []*service) {
-	networks := func(s *service) []string {
-		if len(s.config.Networks) == 0 {
-			return []string{"default"}
-		}
-		return slices.Collect(maps.Keys(s.config.Networks))
+func (s *service) networks() []string {
+	if len(s.config.Networks) == 0 {
+		return []string{"default"}
 	}
+	return slices.Collect(maps.Keys(s.config.Networks))
+}
+
+func (s *service) sharesNetwork(other *service) bool {
+	return slices.ContainsFunc(s.networks(), func(name string) bool { return slices.Contains(other.networks(), name) })
+}
+
+func (r *reader) noteNetworks(active []*service) {
 	servers := slices.DeleteFunc(slices.Clone(active), func(s *service) bool { return s.Role != Server })
 	for _, group := range [][]*service{servers, active} { // two servers are the better example
 		for i, a := range group {
 			for _, b := range group[i+1:] {
-				if !slices.ContainsFunc(networks(a), func(name string) bool { return slices.Contains(networks(b), name) }) {
+				if !a.sharesNetwork(b) {
 					r.notes = append(r.notes, fmt.Sprintf("networks are ignored: all services reach each other, also %s and %s", a.Name, b.Name))
 					r.unsimulated = append(r.unsimulated, "networks")
 					return

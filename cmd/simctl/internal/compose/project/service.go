@@ -25,6 +25,7 @@ type service struct {
 	enabled bool // by the profiles
 	env     map[string]string
 	shares  []share
+	claimed []string            // its hostname and its aliases
 	dropped map[string]*Refusal // mounts, by target
 }
 
@@ -122,6 +123,7 @@ func (s *service) readKeys() {
 		s.readWorkingDir()
 	}
 	s.readHosts()
+	s.readPorts()
 	s.readHealth()
 	s.readStop()
 	s.checkRole()

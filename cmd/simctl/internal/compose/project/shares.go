@@ -60,6 +60,10 @@ func (r *reader) share(volume string, users []*service) {
 func (s *service) addShared(volume, target string) {
 	if !slices.Contains(s.Volumes, target) {
 		s.Binds = slices.DeleteFunc(s.Binds, func(b Bind) bool { return b.Target == target })
+		if slices.Contains(s.Since3.ReadOnly, target) {
+			s.Since4.ReadOnly = append(s.Since4.ReadOnly, target)
+		}
+		s.Unowned = append(s.Unowned, target)
 		s.setReadOnly(target, false)
 		s.addEmptyFolder(target)
 	}

@@ -94,6 +94,7 @@ func (s settings) readInto(p *Project) {
 	default:
 		s.refuse("exceptions", "got %q; want warn or fail", word)
 	}
+	p.Date = s.date()
 	p.Faults = s.faults()
 	p.Images = s.images()
 	p.FileSystem = s.word("file_system", "ext4")
@@ -106,6 +107,25 @@ func (s settings) readInto(p *Project) {
 			s.refuse("recovery", "got %q; want a positive duration, such as 30s or 20m", text)
 		}
 	}
+}
+
+// date takes a timestamp of YAML, or a text such as interpolation gives.
+func (s settings) date() time.Time {
+	value, set := s.values["date"]
+	date, _ := value.(time.Time)
+	text, _ := value.(string)
+	for _, layout := range guests.DateLayouts {
+		if parsed, err := time.Parse(layout, text); err == nil {
+			date = parsed
+		}
+	}
+	if set && date.IsZero() {
+		s.refuse("date", "got %s; want a fixed date, such as 2026-06-01 or 2026-06-01T12:00:00Z", describe(value))
+	}
+	if err := guests.CheckDate(date); err != nil {
+		s.refuse("date", "%v", err)
+	}
+	return date.UTC()
 }
 
 func (s settings) faults() []faults.Kind {

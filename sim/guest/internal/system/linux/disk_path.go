@@ -90,6 +90,7 @@ func (s *system) walk(dir *inode, path string, follow following, budget *int) (l
 		case len(name) > maxFileName:
 			return l, syscall.ENAMETOOLONG
 		}
+		s.noteAccess(l.node, mayExecute)
 		l = location{dir: l.node, name: name, node: l.node.lookup(name)}
 		l.node.noteNamed()
 		how := follow

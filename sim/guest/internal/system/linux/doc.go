@@ -62,6 +62,7 @@
 //	disk_names.go        mkdir, link, unlink and rename
 //	disk_directory.go    getdents, and the working directory
 //	disk_attributes.go   stat, access, chmod, chown and times
+//	disk_permissions.go  reports the accesses that owners and modes forbid
 //	disk_locks.go        flock, and the locks of fcntl
 //	disk_mmap.go         mmap and its relatives in a Go guest
 //	disk_mapping.go      finds the stores to a mapped file
@@ -116,5 +117,6 @@
 //	native_fifo.go         named pipes
 //	native_sockets.go      SCM_RIGHTS, SO_PEERCRED, and the ioctls of interfaces
 //	native_datagram.go     Unix datagram sockets
+//	native_tcptable.go     /proc/net/tcp
 //	native_shared.go       saves and restores /dev/shm
 package linux

@@ -80,6 +80,9 @@ func (s *system) bootNetwork(m *wire.Message) {
 
 func (s *system) networkEvent(m *wire.Message) {
 	local := wire.At(s.net.ip, m.Local.Port())
+	if m.Peer.IsLoopback() { // it is diverted
+		local = withPort(withIP(m.Peer, loopbackIP), m.Local.Port())
+	}
 	switch m.Kind {
 	case wire.Datagram:
 		if !s.deliverDatagram(ipHeader{m.Peer, local, byte(m.ID)}, m.Data) && m.N == 1 {
@@ -104,6 +107,13 @@ func (s *system) networkEvent(m *wire.Message) {
 type portTable struct {
 	bound map[uint16][]socket
 	last  int // counts the ephemeral ports that have been tried
+
+	diverted []wire.Addr // see wire.Divert
+}
+
+// diverts reports whether the simulator answers at a local address, if no socket does.
+func (t *portTable) diverts(to wire.Addr) bool {
+	return to.IsLoopback() && (slices.Contains(t.diverted, to) || slices.Contains(t.diverted, wire.At(anyIP, to.Port())))
 }
 
 // bind gives a socket an address; port 0 is any that is free.

@@ -54,6 +54,10 @@ const (
 	optMulticastHops
 	optCoalesce
 
+	// These need the rule ReceiveErrors, and have no effect.
+	optReceiveErrors
+	optReceiveErrors6
+
 	optionCount
 )
 
@@ -118,6 +122,8 @@ var optionSpecs = [optionCount]optionSpec{
 	optMulticastHops:  {syscall.SOL_IPV6, syscall.IPV6_MULTICAST_HOPS, -1, 255},
 	optSegment:        {syscall.IPPROTO_UDP, udpSegment, 0, 1<<16 - 1},
 	optCoalesce:       {syscall.IPPROTO_UDP, udpGRO, 0, 0},
+	optReceiveErrors:  {syscall.SOL_IP, syscall.IP_RECVERR, 0, 0},
+	optReceiveErrors6: {syscall.SOL_IPV6, syscall.IPV6_RECVERR, 0, 0},
 }
 
 func (p *endpoint) isIP() bool  { return p.family == syscall.AF_INET || p.family == syscall.AF_INET6 }
@@ -135,6 +141,9 @@ func (c socketCall) option() (option, errno) {
 		return 0, syscall.ENOPROTOOPT
 	}
 	known := optionSpecs[:]
+	if !c.s.rules.Has(semantics.ReceiveErrors) {
+		known = known[:optReceiveErrors]
+	}
 	if !c.s.rules.Has(semantics.SocketOptions) {
 		known = known[:firstNewOption]
 	}

@@ -119,7 +119,9 @@ func (t *stream) connectTCP(to wire.Addr) errno {
 	t.local.inet, t.peer.inet = n.route(t.local.inet, to)
 	t.state, t.unreported = streamConnecting, true
 	to = t.forwarded(to)
-	if n.isLocal(to.IP()) {
+	if n.tcp.diverts(t.peer.inet) && n.tcp.lookup(t.local.inet, t.peer.inet, isListening) == nil {
+		to = t.peer.inet
+	} else if n.isLocal(to.IP()) {
 		t.connectLocal()
 		return syscall.EINPROGRESS
 	}

@@ -126,7 +126,7 @@ func (u *udpSocket) prepare(to wire.Addr, control []byte) (t transmission, e err
 func (u *udpSocket) transmit(h ipHeader, b []byte) {
 	switch {
 	case u.s.sendsOutside(h.from, h.to, b):
-	case !u.s.net.isLocal(h.to.IP()):
+	case !u.s.net.isLocal(h.to.IP()), u.s.net.udp.diverts(h.to) && u.s.udpSocketFor(h.from, h.to) == nil:
 		m := wire.Message{Kind: wire.Datagram, ID: int64(h.tos), Local: h.from, Peer: h.to, Data: b}
 		if u.connected {
 			m.N = 1

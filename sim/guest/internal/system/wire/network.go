@@ -9,6 +9,9 @@ func (a Addr) IP() uint32 { return uint32(a >> 16) }
 // Port is the port without the address.
 func (a Addr) Port() uint16 { return uint16(a) }
 
+// IsLoopback reports whether the address is in 127.0.0.0/8, or is ::1.
+func (a Addr) IsLoopback() bool { return a.IP()>>24 == 127 }
+
 // WithIP keeps the port and the mark of IPv6.
 func (a Addr) WithIP(ip uint32) Addr { return a ^ At(a.IP()^ip, 0) }
 

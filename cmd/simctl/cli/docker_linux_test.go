@@ -1,0 +1,96 @@
+package cli_test
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	"distsim/internal/oci/ocitest"
+	"distsim/internal/testlevel"
+)
+
+// withCompose is a project with that file, a server that logs and echoes one line, and a client that sends its arguments and fails.
+func withCompose(t *testing.T, file string) *invocation {
+	testlevel.Costly(t)
+	in := inProject(t, lockingStore)
+	in.write("compose.yaml", file)
+	in.write("echo.pl", `socket S, 2, 1, 0; bind S, pack('Snx12', 2, 80); listen S, 9;
+while (accept C, S) { $line = <C>; warn "error: cannot serve $line"; syswrite C, $line; close C }`)
+	in.write("send.pl", `socket S, 2, 1, 0; connect S, pack('SnC4x8', 2, 8080, 127, 0, 0, 1); syswrite S, "GET @ARGV\n"; print <S>; exit 1`)
+	return in
+}
+
+func TestSecretsStayOutOfAllFiles(t *testing.T) {
+	in := withCompose(t, `services:
+  web: {command: perl echo.pl, ports: ["8080:80"]}
+  app:
+    command: sh -c 'perl send.pl $$(cat /run/secrets/*) $DB_PASSWORD $ADDRESS $PASSED'
+    secrets: [one, two]
+    x-sim: {role: client}
+secrets: {one: {environment: LICENSE}, two: {file: two.txt}}
+`)
+	in.write("two.txt", "hushfile\n")
+	in.write("test.env", "DB_PASSWORD=hushdotenv\nADDRESS=db://app:hushurl@db\n")
+	own := in.with("LICENSE=hushshell", "PASSED=public")
+	const plan = "failures/compose-1.yaml"
+	texts := []string{
+		own.says(1, "test --no-faults --env-file test.env", "plans store the values of PASSED, and only digests of ADDRESS, DB_PASSWORD, LICENSE",
+			"The last errors of web:\n  error: cannot serve GET <one><two> <DB_PASSWORD> db://app:<ADDRESS>@db public"),
+		in.read(plan),
+		own.says(0, "replay "+plan, exactReplay),
+		own.says(0, "export --format jsonl "+plan, "GET ******"),
+	}
+	own.says(1, "run --html page.html "+plan)
+	for _, text := range append(texts, in.read("page.html")) {
+		if leak := regexp.MustCompile(`.{0,80}hush(file|dotenv|url|shell).{0,80}`).FindString(text); leak != "" {
+			t.Errorf("a secret is in %q", leak)
+		}
+	}
+	in.says(2, "replay "+plan, "set LICENSE in the environment")
+	in.with("LICENSE=another").says(1, "run "+plan, "your value of LICENSE differs")
+}
+
+func TestEveryRunHasTheDate(t *testing.T) {
+	const probe = `services: {web: {command: perl echo.pl}, probe: {command: "perl -e 'exit((gmtime)[5] != 140)'", x-sim: {role: probe}}}` + "\n"
+	in := withCompose(t, probe)
+	in.says(1, "test --no-faults", "The simulated date was 2024-01-01", "x-sim.date")
+	in.write("dated.yaml", "version: 1\nscenario: compose\nseed: 1\nsemantics: 4\ndate: 2040-01-01\nfaults: []\n")
+	in.says(0, "run dated.yaml")
+	in.write("compose.yaml", probe+"x-sim: {date: 2040-02-03}")
+	in.says(0, "test --seed 1")
+	in.write("compose.yaml", probe+`x-sim: {date: "2041-02-03T05:00:00+01:00"}`)
+	in.says(1, "test --no-faults")
+	if plan := in.read("failures/compose-1.yaml"); !strings.Contains(plan, "date: 2041-02-03T04:00:00Z") {
+		t.Errorf("the plan lacks the date:\n%s", plan)
+	}
+	in.write("compose.yaml", probe+"x-sim: {date: now}")
+	in.says(2, "test", "compose.yaml:2: x-sim.date", "want a fixed date")
+}
+
+func TestInitNamesWhatDockerHasLeftOrLacks(t *testing.T) {
+	in := withCompose(t, "services: {web: {image: app, volumes: [./data:/data, ./cert.pem:/cert.pem:ro, ./key.pem:/key.pem:ro]}}")
+	in.write("data/rows", "")
+	issued := time.Now()
+	in.says(0, "test --init --images docker", "/cert.pem is left out", "/key.pem is left out", "start empty with `volumes: [/data]`")
+	date, err := time.Parse(time.RFC3339, regexp.MustCompile(`\d{4}-\S+Z`).FindString(in.read("compose.sim.yaml")))
+	if err != nil || date.Before(issued) || date.After(issued.AddDate(0, 0, 1)) {
+		t.Errorf("a certificate of %v for a day is not valid on %v: %v", issued, date, err)
+	}
+}
+
+func TestNoKeyOfABuildIsDroppedSilently(t *testing.T) {
+	in, all := withImages(t, `x-sim: {images: [docker]}
+services:
+  web: {image: app, command: sleep infinity, ports: ["8080:80", "${UNSET:?}:81"]}
+  app:
+    build: {context: ., ssh: [default], network: host, extra_hosts: [a=10.1.1.1], shm_size: 1k, ulimits: {nofile: 9}, no_cache: true}
+    command: sh -c 'echo localhost:8080'
+    x-sim: {role: client}
+`, ocitest.Config{})
+	ocitest.Tool(in.dir, "docker", all["app"])
+	in.with("PATH="+in.dir).says(0, "test --no-faults", "services.app.build.no_cache", "call web:80", "compose.yaml:3: this port is not published")
+	if calls, want := in.read("calls"), "--load --add-host=a:10.1.1.1 --network=host --shm-size=1024 --ssh=default --ulimit=nofile=9:9 --"; !strings.Contains(calls, want) {
+		t.Errorf("docker was called without %q:\n%s", want, calls)
+	}
+}

@@ -1,0 +1,4 @@
+costly: true
+bugs:
+  - {name: needs-upstream, cause: "exit: proxy: host not found in upstream", fatal: true, exempt: "its exit is the failure"}
+  - {name: resolves-once, cause: "recovers: the probe fails: no answer", exempt: "the proxy cannot know that its address is stale"}
