@@ -148,7 +148,7 @@ The [default budget](runs.md#what-a-seed-costs) gives a real application only a 
 
 - Later rounds repeat the themes in order, and take the other series of episodes in turn. They draw [the age and the faults at the first boot](runs.md#when-the-clients-begin) at random.
 - A row with episodes has a theme instead if the load cannot run again. A theme whose faults the test does not allow becomes ~random patterns~.
-- An own boot matters only where [seeds begin alike](runs.md#the-cache-of-boots). Silent connections are tried in extra runs, which give only [warnings](runs.md#warnings-with-a-plan).
+- An own boot matters only where [seeds share their first boot](runs.md#the-cache-of-boots). Silent connections are tried in extra runs, which give only [warnings](runs.md#warnings-with-a-plan).
 
 | theme | faults |
 |---|---|

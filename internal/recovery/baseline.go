@@ -210,10 +210,10 @@ func (b *Baseline) Backends() (all []sim.NodeID) {
 func (b *Baseline) String() string {
 	parts := []string{fmt.Sprintf("one round of the load takes %v", b.Round.Round(time.Millisecond))}
 	if b.Passes > 1 {
-		parts = append(parts, fmt.Sprintf("%d pass in a row, %v apart", b.Passes, b.Pace))
+		parts = append(parts, fmt.Sprintf("%d rounds pass in a row, %v apart", b.Passes, b.Pace))
 	}
 	if n := len(b.Routines); n > 0 {
-		parts = append(parts, "the servers repeat "+count(n, "request"))
+		parts = append(parts, "the servers repeat "+count(n, "request")+", which must resume after faults")
 	}
 	if b.Random > 0 {
 		parts = append(parts, count(b.Random, "request")+" with a random word can stop unnoticed")

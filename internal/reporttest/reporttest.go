@@ -23,6 +23,18 @@ type Report struct {
 // The data has so many parts, behind their lengths.
 const parts, itemsPart = 9, 7
 
+// Data unpacks all that a page has of its run.
+func Data(t testing.TB, page string) []byte {
+	t.Helper()
+	_, packed, _ := strings.Cut(page, `id="data">`)
+	packed, _, _ = strings.Cut(packed, "<")
+	data, err := io.ReadAll(flate.NewReader(base64.NewDecoder(base64.StdEncoding, strings.NewReader(packed))))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return data
+}
+
 // Read unpacks a file.
 func Read(t testing.TB, file string) (r Report) {
 	t.Helper()
@@ -30,12 +42,7 @@ func Read(t testing.TB, file string) (r Report) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, packed, _ := strings.Cut(string(page), `id="data">`)
-	packed, _, _ = strings.Cut(packed, "<")
-	data, err := io.ReadAll(flate.NewReader(base64.NewDecoder(base64.StdEncoding, strings.NewReader(packed))))
-	if err != nil {
-		t.Fatal(err)
-	}
+	data := Data(t, string(page))
 	length := func(part int) uint32 { return binary.LittleEndian.Uint32(data[4*part:]) }
 	if err := json.Unmarshal(data[4*parts:][:length(0)], &r); err != nil {
 		t.Fatal(err)

@@ -467,12 +467,17 @@ const (
 	//  - since: lets a probe or a client without an image reach the service on localhost
 	PublishedPorts Rule = 4
 
+	// TrustStore: `/etc/ssl/certs/ca-certificates.crt` for a probe or a client without an image
+	//  - before: is missing
+	//  - since: has one root certificate, which has signed nothing
+	TrustStore Rule = 4
+
 	// ReadOnlyVolumes: a volume with `:ro`
 	//  - before: is writable
 	//  - since: gives `EROFS`
 	ReadOnlyVolumes Rule = 4
 
-	// MaskedSecrets: the value of a secret in a log line, a message or an operation
+	// MaskedSecrets: the value of a secret in a log line, a message or a command
 	//  - before: is recorded
 	//  - since: is [masked](compose-reference.md#secrets)
 	MaskedSecrets Rule = 4

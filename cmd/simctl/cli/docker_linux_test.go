@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"distsim/internal/oci/ocitest"
+	"distsim/internal/reporttest"
 	"distsim/internal/testlevel"
 )
 
@@ -40,15 +41,51 @@ secrets: {one: {environment: LICENSE}, two: {file: two.txt}}
 		in.read(plan),
 		own.says(0, "replay "+plan, exactReplay),
 		own.says(0, "export --format jsonl "+plan, "GET ******"),
+		own.says(1, "test --no-faults --env-file test.env --json --junit junit.xml", "DB_PASSWORD"),
+		in.read("junit.xml"),
 	}
 	own.says(1, "run --html page.html "+plan)
-	for _, text := range append(texts, in.read("page.html")) {
+	page := string(reporttest.Data(t, in.read("page.html")))
+	if !strings.Contains(page, "GET ******") {
+		t.Error("the page lacks the masked request")
+	}
+	for _, text := range append(texts, page) {
 		if leak := regexp.MustCompile(`.{0,80}hush(file|dotenv|url|shell).{0,80}`).FindString(text); leak != "" {
 			t.Errorf("a secret is in %q", leak)
 		}
 	}
 	in.says(2, "replay "+plan, "set LICENSE in the environment")
 	in.with("LICENSE=another").says(1, "run "+plan, "your value of LICENSE differs")
+}
+
+func TestASecretChangesNoVerdict(t *testing.T) {
+	const services = `services:
+  web: {command: perl echo.pl}
+  app: {command: sh app.sh, environment: [TOKEN], x-sim: {role: client}}
+`
+	in := withCompose(t, services)
+	in.write("app.sh", `echo '{"antithesis_assert": {"assert_type": "always", "message": "holds", "hit": true, "must_hit": true}}' >$ANTITHESIS_SDK_LOCAL_OUTPUT`)
+	in.with("TOKEN=always").says(1, "test --no-faults", "always: holds")
+	in.write("compose.yaml", services+"x-sim: {check: kv}")
+	in.write("app.sh", `for call in append:test append:123 get:test123; do for type in invoke ok; do
+echo "{\"process\": 1, \"type\": \"$type\", \"f\": \"${call%:*}\", \"key\": \"a\", \"value\": \"${call#*:}\"}" >>$SIM_HISTORY
+done; done`)
+	in.with("TOKEN=test123").says(0, "test --no-faults", "recorded the secret TOKEN")
+}
+
+func TestAnEarlierSavedPlanShowsNoSecret(t *testing.T) {
+	in := withCompose(t, `services:
+  web: {command: perl echo.pl}
+  app: {command: sh app.sh, environment: [TOKEN], secrets: [settings], x-sim: {role: client}}
+secrets: {settings: {file: settings.env}}
+x-sim: {date: 2030-01-01}
+`)
+	in.write("settings.env", "STRIPE_KEY=hushfile\n")
+	in.write("app.sh", `. /run/secrets/settings; echo $TOKEN $STRIPE_KEY; [ $(date +%Y) = 2030 ]`)
+	in.write("testdata/sim/compose/expiry.yaml", "version: 1\nscenario: compose\nseed: 1\nsemantics: 3\ndate: 2040-01-01\nfaults: []\n")
+	if out := in.with("TOKEN=hushshell").says(1, "test --seed 1", "<TOKEN> <settings>"); strings.Contains(out, "hush") {
+		t.Errorf("a secret is in:\n%s", out)
+	}
 }
 
 func TestEveryRunHasTheDate(t *testing.T) {
@@ -82,14 +119,15 @@ func TestInitNamesWhatDockerHasLeftOrLacks(t *testing.T) {
 func TestNoKeyOfABuildIsDroppedSilently(t *testing.T) {
 	in, all := withImages(t, `x-sim: {images: [docker]}
 services:
-  web: {image: app, command: sleep infinity, ports: ["8080:80", "${UNSET:?}:81"]}
+  web: {image: app, command: sleep infinity, ports: ["8080:80", "${UNSET:?}:81", {host_ip: 127.0.0.2, published: 82, target: 82}]}
   app:
-    build: {context: ., ssh: [default], network: host, extra_hosts: [a=10.1.1.1], shm_size: 1k, ulimits: {nofile: 9}, no_cache: true}
+    build: {context: ., ssh: [default], network: "${NETWORK:?}", extra_hosts: [a=10.1.1.1], shm_size: 1k, ulimits: {nofile: 9}, no_cache: true}
     command: sh -c 'echo localhost:8080'
     x-sim: {role: client}
 `, ocitest.Config{})
 	ocitest.Tool(in.dir, "docker", all["app"])
-	in.with("PATH="+in.dir).says(0, "test --no-faults", "services.app.build.no_cache", "call web:80", "compose.yaml:3: this port is not published")
+	in.with("PATH="+in.dir).says(0, "test --no-faults", "builds do not get services.app.build.network", "it is bound to 127.0.0.2")
+	in.with("PATH="+in.dir, "NETWORK=host").says(0, "test --no-faults", "services.app.build.no_cache", "call web:80", "compose.yaml:3: this port is not published")
 	if calls, want := in.read("calls"), "--load --add-host=a:10.1.1.1 --network=host --shm-size=1024 --ssh=default --ulimit=nofile=9:9 --"; !strings.Contains(calls, want) {
 		t.Errorf("docker was called without %q:\n%s", want, calls)
 	}

@@ -198,7 +198,7 @@ func (a *app) timeTaken(rep *scenarios.HuntReport, f *huntFlags) string {
 	}
 	wall, cpu := hunt.Roughly(time.Since(a.began)), hunt.Roughly(hunt.CPUTime())
 	if f.noFaults {
-		return fmt.Sprintf("the runs without faults took %v in all, and %v of CPU time", wall, cpu)
+		return fmt.Sprintf("preparing and running without faults took %v, and %v of CPU time", wall, cpu)
 	}
 	if f.resume {
 		return fmt.Sprintf("%s in all; this command took %v, and %v of CPU time", seeds, wall, cpu)

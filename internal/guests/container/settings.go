@@ -21,6 +21,8 @@ type Settings struct {
 	Unowned  []string // the targets of volumes that stand for a real folder, whose owner differs between machines
 	Secrets  Secrets
 
+	AlwaysMasks bool // the plan has digests of secrets, so no release without the rule MaskedSecrets has recorded it
+
 	// Health is like Options.Health, for a server whose log says when it is ready. It sets the view field "healthy".
 	Health        []string
 	HealthTimeout time.Duration // of one try of either; 0: 30 seconds
@@ -79,7 +81,7 @@ func (s Settings) Under(rules semantics.Rules) Settings {
 	if !rules.Has(semantics.ReadOnlyVolumes) {
 		s.ReadOnly = nil
 	}
-	if !rules.Has(semantics.MaskedSecrets) {
+	if !rules.Has(semantics.MaskedSecrets) && !s.AlwaysMasks {
 		s.Secrets = nil
 	}
 	if !rules.Has(s.ArgsRule) {

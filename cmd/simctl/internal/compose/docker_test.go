@@ -116,6 +116,11 @@ print "[$reply]\n"`))
 	semanticstest.Sides(t, semantics.PublishedPorts, "[]\n", "8080 8081 [echo hello]\n", printedBy(t, p))
 }
 
+func TestRuleTrustStore(t *testing.T) {
+	p := loaded(t, perlUser, perlFiles(`print open(F, '/etc/ssl/certs/ca-certificates.crt') ? scalar <F> : "none\n"`))
+	semanticstest.Sides(t, semantics.TrustStore, "none\n", "-----BEGIN CERTIFICATE-----\n", printedBy(t, p))
+}
+
 func TestRuleReceiveErrors(t *testing.T) {
 	p := loaded(t, perlUser, perlFiles(`socket U, 2, 2, 0; print setsockopt(U, 0, 11, 1) ? "set\n" : "refused\n"`))
 	semanticstest.Sides(t, semantics.ReceiveErrors, "refused\n", "set\n", printedBy(t, p))

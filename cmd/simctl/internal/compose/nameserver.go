@@ -52,7 +52,7 @@ func (s nameServer) Answer(query []byte, locate container.Locator, turn func(str
 	if err != nil {
 		return a
 	}
-	name := strings.ToLower(strings.TrimSuffix(question.Name.String(), "."))
+	name := strings.TrimSuffix(question.Name.String(), ".")
 	records, known := s.addresses(name, locate)
 	exists := len(records) > 0
 	switch question.Type {
@@ -63,7 +63,7 @@ func (s nameServer) Answer(query []byte, locate container.Locator, turn func(str
 			records = slices.Concat(records[first:], records[:first])
 		}
 	case dnsmessage.TypePTR:
-		records = s.pointers(name, locate)
+		records = s.pointers(strings.ToLower(name), locate)
 		exists = len(records) > 0
 	default:
 		records = nil

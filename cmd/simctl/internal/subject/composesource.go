@@ -177,7 +177,7 @@ func (s source) load(e *Env, plan string, asRecorded func(*project.Project) bool
 		return nil, err
 	}
 	if plan != "" {
-		s.noteOtherValues(e, local)
+		s.noteOtherValues(e, local, asRecorded(local))
 	}
 	return p, errors.Join(checkBinds(p, local), checkImages(p, local))
 }
@@ -211,10 +211,10 @@ func (s source) isIn(dir string) bool {
 }
 
 // noteOtherValues names the variables that a new test would have with another value, as after a fix in .env.
-func (s source) noteOtherValues(e *Env, local *project.Project) {
+func (s source) noteOtherValues(e *Env, local *project.Project, isAsRecorded bool) {
 	var names []string
 	for _, name := range slices.Sorted(maps.Keys(local.Variables)) {
-		if value, recorded := s.variables[name]; !recorded || value != local.Variables[name] {
+		if value, recorded := s.variables[name]; recorded && value != local.Variables[name] || !recorded && !isAsRecorded {
 			names = append(names, name)
 		}
 	}

@@ -2,7 +2,6 @@ package host
 
 import (
 	"bytes"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
@@ -82,7 +81,8 @@ func (n *node) endHistory() bool {
 }
 
 func (n *node) historyLine(thread int64, line []byte) {
-	e, ok, err := jepsen.ParseEvent(n.maskJSON(line))
+	e, ok, err := jepsen.ParseEvent(line)
+	n.checkSecrets(&e)
 	switch {
 	case ok && e.Type == "invoke":
 		err = n.invoke(thread, &e)
@@ -96,13 +96,15 @@ func (n *node) historyLine(thread int64, line []byte) {
 	}
 }
 
-// maskJSON masks the secrets in a line, unless they are a part of its syntax, as in a number.
-func (n *node) maskJSON(line []byte) []byte {
-	masked := n.settings.Secrets.Mask(line)
-	if !bytes.Equal(masked, line) && json.Valid(line) && !json.Valid(masked) {
-		return line
+// checkSecrets masks only the error. A checker needs the true keys and values, since it may compare their parts.
+func (n *node) checkSecrets(e *jepsen.Event) {
+	e.Error = n.settings.Secrets.MaskString(e.Error)
+	for _, secret := range n.settings.Secrets {
+		hasIt := func(v jepsen.JSON) bool { return strings.Contains(string(v), string(secret.Value)) }
+		if hasIt(e.Key) || hasIt(e.Value) || hasIt(e.Saw) {
+			n.warn("recorded the secret " + secret.Name + " in $SIM_HISTORY, so reports and plans may show it; record a digest in its place")
+		}
 	}
-	return masked
 }
 
 func (n *node) invoke(thread int64, e *jepsen.Event) error {

@@ -20,6 +20,9 @@ func (c *conn) decode(data []byte) (p guests.Payload) {
 			c.decoder.Reset()
 		}
 	}()
+	if c.decoder.Mask == nil && c.stack.Secrets != nil {
+		c.decoder.Mask = c.stack.Secrets.MaskString
+	}
 	if c.id%2 == 0 {
 		return c.decoder.Decode(traffic.Server, data)
 	}

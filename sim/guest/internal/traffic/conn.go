@@ -51,6 +51,9 @@ const (
 
 // Conn decodes a TCP connection. The zero value is one on which nothing has been sent.
 type Conn struct {
+	// Mask, if set, hides the secrets in a compressed header. The caller hides those in plain data.
+	Mask func(string) string
+
 	protocol protocol // nil: none is recognized
 	halves   [2]half
 	latest   Side // the sender of the previous segment
@@ -103,7 +106,7 @@ func (c *Conn) recognize(from Side, data []byte) bool {
 		c.protocol = tls{}
 	case len(h.held) == maxOpening:
 	case beginsHTTP2(from, b):
-		c.protocol = newHTTP2()
+		c.protocol = newHTTP2(c.Mask)
 	case from == Server:
 	case beginsHTTP1(b):
 		c.protocol = &http1{}

@@ -147,6 +147,14 @@ func TestConversations(t *testing.T) {
 }
 
 // Linking the decoders into a guest would change its runs.
+func TestCompressedHeadersAreMasked(t *testing.T) {
+	c := Conn{Mask: strings.NewReplacer("hush", "<TOKEN>").Replace}
+	request := frame("HEADERS", 5, 1, field(":method", "GET")+field(":path", "/bot/hush"))
+	if got := c.Decode(Client, []byte("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"+request)).Title; !strings.Contains(got, "GET /bot/<TOKEN>") {
+		t.Errorf("the title is %q", got)
+	}
+}
+
 func TestGuestsLinkNoDecoder(t *testing.T) {
 	out, err := exec.Command("go", "list", "-deps", "-tags=distsim_guest", "distsim/sim/guest").CombinedOutput()
 	if err != nil || bytes.Contains(out, []byte("internal/traffic")) {

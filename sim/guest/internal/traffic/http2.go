@@ -43,7 +43,8 @@ type http2 struct {
 	greeted  bool // the preface is read
 	decoders [2]*hpack.Decoder
 	streams  map[uint64]*stream
-	messages []*http2Message // of this segment
+	messages []*http2Message     // of this segment
+	mask     func(string) string // may be nil
 }
 
 type stream struct {
@@ -65,9 +66,9 @@ type http2Message struct {
 	code, reason   string // of gRPC's status
 }
 
-func newHTTP2() *http2 {
+func newHTTP2(mask func(string) string) *http2 {
 	const initialTable = 4096
-	p := &http2{streams: map[uint64]*stream{}}
+	p := &http2{streams: map[uint64]*stream{}, mask: mask}
 	for i := range p.decoders {
 		p.decoders[i] = hpack.NewDecoder(initialTable, nil)
 		p.decoders[i].SetAllowedMaxDynamicTableSize(maxMessage)
@@ -193,7 +194,12 @@ func (p *http2) message(t *title, from Side, id, flags uint64) *http2Message {
 
 func (p *http2) onHeaders(m *http2Message, flags uint64, block []byte) (ok bool) {
 	d := p.decoders[m.from]
-	d.SetEmitFunc(m.onField)
+	d.SetEmitFunc(func(f hpack.HeaderField) {
+		if p.mask != nil {
+			f.Value = p.mask(f.Value)
+		}
+		m.onField(f)
+	})
 	_, err := d.Write(block)
 	return err == nil && (flags&flagEndHeaders == 0 || d.Close() == nil)
 }

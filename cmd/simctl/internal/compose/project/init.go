@@ -122,11 +122,11 @@ func (d *Draft) String() string {
 		step("%s", other)
 	}
 	if d.Images {
-		step("Pull or save the images that the services name, unless registry is a source. If a build copies this folder, add failures to .dockerignore.")
+		step("Pull or save any image that its source still lacks. If a build copies this folder, add failures to .dockerignore.")
 	} else {
 		step("Install what the commands need: they use this machine's tools, .venv and node_modules. To run your images instead, start over with --images docker.")
 	}
-	step("Run: %s", d.Command)
+	step("Run: %s (add --no-faults at first, to check only the setup)", d.Command)
 	return strings.Join(lines, "\n") + "\n"
 }
 
@@ -395,6 +395,7 @@ func (d *drafter) draftTest(p *Project) {
 	case p.Check == "":
 		d.add(d.freeName("probe"), "command: "+todo+"\nx-sim: {role: probe}",
 			"A command that exits with 0 if the services work, such as a curl line or your smoke test. It must pass again after each fault. "+
+				"A pipeline needs sh -c '...'. "+
 				"To check data too, add a client and x-sim.check.")
 	default:
 		d.add(d.freeName("client"), "command: "+todo+"\nx-sim: {role: client}",

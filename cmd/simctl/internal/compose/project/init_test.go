@@ -91,7 +91,7 @@ x-sim:
 3. Check that the installed servers can stand in for the images of: cache, db.
 4. Check that the test can do without the services that are left out: search.
 5. Install what the commands need: they use this machine's tools, .venv and node_modules. To run your images instead, start over with --images docker.
-6. Run: simctl test
+6. Run: simctl test (add --no-faults at first, to check only the setup)
 `)
 
 	_, err := Load(Request{Dir: dir})

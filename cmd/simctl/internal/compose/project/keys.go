@@ -65,8 +65,8 @@ var rules = []rule{
 	{"services.*.build", "cache_from cache_to entitlements isolation labels no_cache no_cache_filter " +
 		"platforms privileged provenance pull sbom tags", ignored, ""},
 	{"services.*.build.ulimits.*", "hard soft", honoured, ""},
-	{"services.*.ports.[]", "protocol published target", honoured, ""},
-	{"services.*.ports.[]", "app_protocol host_ip mode name", ignored, ""},
+	{"services.*.ports.[]", "host_ip protocol published target", honoured, ""},
+	{"services.*.ports.[]", "app_protocol mode name", ignored, ""},
 	{"services.*.configs.[]", "source target mode", honoured, ""},
 	{"services.*.configs.[]", "uid gid", ignored, ""},
 	{"services.*.secrets.[]", "source target mode", honoured, ""},
@@ -120,9 +120,18 @@ func ruleFor(path []string) (found rule, known []string) {
 }
 
 // onlyForImages has the keys that are ignored without x-sim.images, so that their variables need not be set.
-var onlyForImages = []string{
-	"services.*.init", "services.*.build.additional_contexts", "services.*.build.secrets", "services.*.build.extra_hosts",
-	"services.*.build.network", "services.*.build.shm_size", "services.*.build.ssh", "services.*.build.ulimits",
+var onlyForImages = []string{"services.*.init", "services.*.build.additional_contexts", "services.*.build.secrets"}
+
+// buildOptions are the keys of build that become flags. Their variables need not be set either, as the image may be built already.
+var buildOptions = []string{"extra_hosts", "network", "shm_size", "ssh", "ulimits"}
+
+// keepsBuildOption leaves out one that cannot be resolved, with a note.
+func (s source) keepsBuildOption(path []string, value *yaml.Node) bool {
+	_, err := s.resolve(value, path)
+	if err != nil {
+		s.notes = append(s.notes, fmt.Sprintf("builds do not get %s: %v", strings.Join(path, "."), err))
+	}
+	return err == nil
 }
 
 // keeps reports whether compose-go gets a key. It refuses an unknown one, which no later file can take back.
@@ -139,6 +148,8 @@ func (s source) keeps(path []string, value *yaml.Node) bool {
 		return false
 	case !s.hasImages && slices.ContainsFunc(onlyForImages, func(pattern string) bool { return matches(path, pattern) }):
 		return false
+	case matches(path, "services.*.build.*") && slices.Contains(buildOptions, key):
+		return s.hasImages && s.keepsBuildOption(path, value)
 	case s.hasImages && found.treatment == ignored && matches(path, "services.*.build.*"):
 		const why = "builds do not get them"
 		s.ignored[why] = append(s.ignored[why], strings.Join(path, "."))

@@ -44,7 +44,11 @@ func (s *service) readVolumes() {
 		}
 	}
 	for _, mount := range mounts {
-		if mount.ReadOnly && s.Image == "" && slices.Contains(s.Volumes, mount.Target) {
+		switch {
+		case !mount.ReadOnly:
+		case s.Image != "" && mount.Type == types.VolumeTypeVolume:
+			s.ignore("volumes.read_only", "an installed server can always write to its data")
+		case s.Image == "" && slices.Contains(s.Volumes, mount.Target):
 			s.Since4.ReadOnly = append(s.Since4.ReadOnly, mount.Target)
 		}
 	}

@@ -3,6 +3,7 @@ package project
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -48,7 +49,11 @@ func shortPort(item *yaml.Node) string {
 		return item.Value
 	}
 	value := func(key string) string { return cmp.Or(child(item, key), &yaml.Node{}).Value }
-	return value("published") + ":" + value("target") + "/" + cmp.Or(value("protocol"), "tcp")
+	published := value("published")
+	if value("host_ip") != "" {
+		published = "[" + strings.Trim(value("host_ip"), "[]") + "]:" + published
+	}
+	return published + ":" + value("target") + "/" + cmp.Or(value("protocol"), "tcp")
 }
 
 func (s source) checkPort(text string) error {
@@ -59,6 +64,9 @@ func (s source) checkPort(text string) error {
 	}
 	ports, err := types.ParsePortConfig(text)
 	s.budget.values += len(ports)
+	if len(ports) > 0 && !slices.Contains([]string{"", "0.0.0.0", "127.0.0.1", "::", "::1"}, ports[0].HostIP) {
+		return fmt.Errorf("it is bound to %s", ports[0].HostIP)
+	}
 	return err
 }
 

@@ -60,6 +60,8 @@ type Project struct {
 	Secrets []string          `json:"-"` // the names of those Variables of which plans have only digests, sorted
 	Masked  container.Secrets `json:"-"` // the values that runs do not record
 
+	AlwaysMasks bool `json:"-"` // also in a run with earlier semantics; the caller sets it
+
 	// The keys of x-sim.
 	Date             time.Time     `json:",omitzero"` // zero: the default
 	Check            string        // "": assertions and exit statuses only

@@ -197,7 +197,8 @@ func (s *service) hasName(name string) bool {
 func (r *reader) readAliases(active []*service) {
 	claim := func(owner *service, name string, by *service, key ...string) (isNew bool) {
 		rival := slices.IndexFunc(active, func(other *service) bool {
-			return other.hasName(name) && (key[0] == "links" || !other.sharesNetwork(owner))
+			isContainer := key[0] == "container_name" && other.config.ContainerName == name
+			return other.hasName(name) && (key[0] == "links" || isContainer || !other.sharesNetwork(owner))
 		})
 		switch {
 		case name == "" || owner.hasName(name):

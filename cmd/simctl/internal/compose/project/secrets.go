@@ -14,14 +14,18 @@ import (
 )
 
 var (
-	credentialName = lazyregexp.New(`(?i)(PASSWORD|PASSWD|PASSPHRASE|SECRET|TOKEN|CREDENTIAL|(API|ACCESS|AUTH|PRIVATE|SECRET)KEY)S?([^A-Z]|$)` +
-		`|(^|[^A-Z])(KEYS?|PASS|PWD?|PAT|SALT|DSN)([^A-Z]|$)|(^|[^A-Z])AUTH(ORIZATION)?$`)
+	credentialName = lazyregexp.New(`(?i)(PASSWORD|PASSWD|PASSPHRASE|SECRET|TOKEN|CREDENTIAL|(API|APP|ACCESS|AUTH|MASTER|PRIVATE|SECRET)KEY|(DB|PG|SSH|ROOT|ADMIN|REQUIRE)PASS)S?([^A-Z]|$)` +
+		`|(^|[^A-Z])(KEYS?|PASS|PWD?|PAT|SALT|DSN)([^A-Z]|$)|(^|[^A-Z])(AUTH|AUTHORIZATION|COOKIE)$`)
 
 	// settingName is that of a variable which is only about a credential.
-	settingName = lazyregexp.New(`(?i)[^A-Z](FILE|PATH|DIR|NAME|PREFIX|TYPE|TTL|TIMEOUT|LENGTH|ENABLED)$`)
+	settingName = lazyregexp.New(`(?i)[^A-Z](FILE|PATH|DIR|NAME|PREFIX|TYPE|TTL|TIMEOUT|LENGTH|ENABLED|COUNT|RATE|SIZE)$|^M(AX|IN)_`)
 
-	// embedded finds the password in a URL or in a connection string.
-	embedded = lazyregexp.New(`://[^/:@\s]*:([^/\s]+)@|(?i:password|pwd|secret|token|api[_-]?key)\s*=\s*["']?([^\s;&"']+)`)
+	// embedded finds the password in a URL, a connection string, JSON, a header or a flag.
+	embedded = lazyregexp.New(`://[^/:@\s]*:([^/\s]+)@|(?i:password|pwd|secret|token|api[_-]?key)(?:\s*=|"\s*:)\s*["']?([^\s;&"']+)` +
+		`|:([^\s/]+)@(?:tcp|unix)\(|https?://([^/:@\s]+)@|(?:Bearer|--password|--requirepass)\s+(\S+)`)
+
+	// keyAndValue finds the settings in a file of variables, of YAML or of JSON.
+	keyAndValue = lazyregexp.New(`([\w.-]+)"?[ \t]*[=:][ \t]*(?:"([^"\n]*)"|'([^'\n]*)'|([^\s,{}]+))`)
 )
 
 // credentialsIn returns the value of a variable whose name marks it as a credential, and the passwords within any value.
@@ -30,7 +34,7 @@ func credentialsIn(name, value string) (found []string) {
 		found = append(found, value)
 	}
 	for _, m := range embedded.FindAllStringSubmatch(value, mostSecretLines) {
-		found = append(found, m[1]+m[2])
+		found = append(found, strings.Join(m[1:], ""))
 	}
 	return found
 }
@@ -48,6 +52,9 @@ func (r *reader) findSecrets(p *Project) {
 	for _, name := range slices.Sorted(maps.Keys(r.secrets)) {
 		m.add(name, r.secrets[name])
 		m.add(name, credentialsIn("", r.secrets[name])...)
+		for _, setting := range keyAndValue.FindAllStringSubmatch(r.secrets[name], mostSecretLines) {
+			m.add(name, credentialsIn(setting[1], strings.Join(setting[2:], ""))...)
+		}
 	}
 	names := slices.Sorted(maps.Keys(p.Variables))
 	for _, name := range names {

@@ -178,6 +178,9 @@ func (s *service) checkCommand() {
 		parser := shellwords.NewParser()
 		if _, err := parser.Parse(text); err == nil && parser.Position >= 0 {
 			s.note(key, "as in Compose, no shell runs it, so it ends before the first of ; & | < >. Write sh -c '…' for a script")
+			if s.isTest() { // the rest may be its only check
+				s.unsimulated = append(s.unsimulated, fmt.Sprintf("services.%s.%s after the first of ; & | < >", s.Name, key))
+			}
 		}
 	}
 }
