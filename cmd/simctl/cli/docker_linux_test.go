@@ -97,8 +97,8 @@ func TestEveryRunHasTheDate(t *testing.T) {
 	in.write("compose.yaml", probe+"x-sim: {date: 2040-02-03}")
 	in.says(0, "test --seed 1")
 	in.write("compose.yaml", probe+`x-sim: {date: "2041-02-03T05:00:00+01:00"}`)
-	in.says(1, "test --no-faults")
-	if plan := in.read("failures/compose-1.yaml"); !strings.Contains(plan, "date: 2041-02-03T04:00:00Z") {
+	in.says(1, "test --no-faults --out later")
+	if plan := in.read("later/compose-1.yaml"); !strings.Contains(plan, "date: 2041-02-03T04:00:00Z") {
 		t.Errorf("the plan lacks the date:\n%s", plan)
 	}
 	in.write("compose.yaml", probe+"x-sim: {date: now}")

@@ -13,6 +13,9 @@ import (
 // write puts a file into the folder of an invocation.
 func (i *invocation) write(name, text string) {
 	i.t.Helper()
+	if err := os.MkdirAll(filepath.Join(i.dir, filepath.Dir(name)), 0o755); err != nil {
+		i.t.Fatal(err)
+	}
 	if err := os.WriteFile(filepath.Join(i.dir, name), []byte(text), 0o644); err != nil {
 		i.t.Fatal(err)
 	}

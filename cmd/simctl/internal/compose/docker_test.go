@@ -68,7 +68,7 @@ func TestRuleNameServer(t *testing.T) {
 	const up = "10.0.0.1, 10.0.0.1 10.0.0.2\n"
 	outage := atTwoSeconds(faults.Crash{Target: faults.On(sim.Server(1))})
 	semanticstest.Sides(t, semantics.NameServer, up+up+up, up+"none, 10.0.0.2\n"+up, printedBy(t, p, outage))
-	requireNameLine(t, p, outage, `user cannot resolve "a", whose container is stopped`)
+	requireNameLine(t, p, outage, `user cannot resolve "A", whose container is stopped`)
 }
 
 func requireNameLine(t *testing.T, p *project.Project, fault faults.Entry, want string) {

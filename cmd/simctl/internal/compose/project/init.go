@@ -384,7 +384,7 @@ func (d *drafter) draftBuild(s *service) {
 func (d *drafter) draftDate(p *Project) {
 	if p.Date.IsZero() {
 		date := time.Now().UTC().Add(2 * time.Hour).Truncate(time.Hour)
-		d.add("", "x-sim:\n  date: "+date.Format(time.RFC3339), "When each run begins. Certificates must be valid then.")
+		d.add("", "x-sim:\n  # When each run begins. Certificates must be valid then.\n  date: "+date.Format(time.RFC3339), "")
 	}
 }
 

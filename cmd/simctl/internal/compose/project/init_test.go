@@ -76,7 +76,7 @@ services:
     sysctls: !reset null
   probe:
     # A command that exits with 0 if the services work, such as a curl line or your smoke test. It must pass again
-    # after each fault. To check data too, add a client and x-sim.check.
+    # after each fault. A pipeline needs sh -c '...'. To check data too, add a client and x-sim.check.
     command: TODO
     x-sim: {role: probe}
 x-sim:
