@@ -26,4 +26,11 @@
 // Limits: deciding linearizability in general is NP-complete, and what makes a search slow is
 // operations of unknown outcome, each of which may take effect at any later
 // point. Spec.ReadOnly and Spec.Matters remove those that make no difference.
+//
+// # Searches that get stuck
+//
+// If the searches of a register or of a key without appends get stuck, smaller histories are searched that have a legal
+// order whenever the real one has: a window around that place, with all values or only some. That finds a few operations
+// that contradict each other after any amount of traffic, though perhaps not the first ones to. In Go this is the field
+// Refute of a checker.Spec.
 package checker

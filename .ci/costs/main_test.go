@@ -58,7 +58,7 @@ func TestBadInputIsAnError(t *testing.T) {
 }
 
 func TestContributingHasTheMarkers(t *testing.T) {
-	text, err := os.ReadFile("../../CONTRIBUTING.md")
+	text, err := os.ReadFile("../README.md")
 	if err != nil {
 		t.Fatal(err)
 	}

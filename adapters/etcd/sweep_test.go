@@ -31,7 +31,7 @@ func TestSweepKnownBugs(t *testing.T) {
 
 func TestSweepExcerptInTheREADME(t *testing.T) {
 	testlevel.ReleaseOnly(t, "builds an old release, and shrinks for minutes")
-	readme, err := os.ReadFile("../../README.md")
+	readme, err := os.ReadFile("README.md")
 	if err != nil {
 		t.Fatal(err)
 	}

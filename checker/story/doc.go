@@ -27,4 +27,40 @@
 // A liveness violation of guests also has its chain of waits, if the trace has the snapshot that package run takes.
 //
 // Explanations tell their steps in more detail, by Teller.Elaborate.
+//
+// # Stories of services
+//
+// The summary of a run with many faults has room for only a few. It prefers the last crash of the node that fails, the
+// crash of a process that had handled missing work, and for `recovers` the faults of the failing episode. If a process
+// panics or exits, a loss on another disk is shown only if messages lead from there to that process.
+//
+// The remarks in brackets mean:
+//
+//   - `on POST /charge … from queue`: the request that the node was serving when it logged the line
+//   - `on the reply of db to INSERT …`: the line followed a reply to the node's own request
+//   - `sent at 0.4s`: the message took far longer than most
+//   - `the reply arrives`, `is lost`, `no reply`: whether the client's process received the reply
+//   - `arrives after queue has closed the connection`: the client had most likely given up
+//   - `after c1 has sent its next request on that connection`: the client may take this late reply for the next one
+//   - `probably read as the result of c1's get(k0)`: the operation seems to have taken the reply to another request
+//   - `c2's request reached db twice`: it was sent again for lack of a reply, and both attempts arrived
+//   - `db replied before any write to its disk`, `before its write to "wal" was synced`: db confirmed a change, and was
+//     stopped before that was on its disk
+//   - `replied before it had stored or passed on anything`: likewise, of an app that had sent nothing to another node
+//   - `without sending a request`: the client had the result by itself, as from a cache
+//   - `12 times from 3.003s to 9.108s`: the row stands for 12 equal events
+//   - `one of 12 like it from 3.003s to 9.108s`: the row stands for 12 events that differ, as in a number or the sender
+//   - `the run also fails without it`, `without it the run fails in another way`: the fault is not needed, or its removal
+//     leaves another violation
+//   - (binary#3fa1): binary data; equal bytes have the same tag
+//   - `…`: a cut in a long text; the trace in the HTML report has more
+//
+// Limits:
+//
+//   - The request behind a log line is inferred, because a trace does not show goroutines.
+//   - Replies of Redis, PostgreSQL and HTTP/1.1 are matched with their requests, also in pipelines. Others are matched only
+//     if their order is certain, and never over UDP.
+//   - The usual lines of a start-up are left out, and a traceback is one row. The transcript has every line.
+//   - Only the main events get a fail rate, from few reruns. Those reseed the network and the disks, but not a guest that
+//     has already booted.
 package story

@@ -30,4 +30,21 @@
 // lists.go, registers.go, reads.go what reads show · time.go process and real-time order · graph.go
 // dependencies and their components · search.go paths · cycles.go the shortest forbidden cycle ·
 // infer.go orders of writes that reads leave open · words.go sentences.
+//
+// # Design
+//
+// Every isolation level is one search for cycles. For snapshot isolation a transaction is split into its start and its
+// commit, so a cycle of that graph is exactly one without two anti-dependencies in a row. Real time is a chain of auxiliary
+// nodes, and all readers of a version reach its unordered successors through one hub, so the graph stays linear. Verdicts
+// come from strongly connected components; only the search for a short cycle is bounded, and it cannot change a verdict.
+//
+// # Reports
+//
+// For your own tool, txn.Check returns a report on all levels. story.OfResult words a result, story.CycleOf its cycle and
+// story.TxnSteps one transaction; Teller.Anomaly adds the events of a trace, and page.WriteAnomaly draws it.
+//
+//   - Ordering writes has a budget, which grows with the history. When it runs out the result is inconclusive, never a
+//     pass. Everything else takes linear time.
+//   - The cycle is the shortest that a bounded search finds. In a very large tangle, a G-single can be reported as
+//     G-nonadjacent.
 package txn

@@ -8,6 +8,11 @@
 // name.go chooses the evidence · narrow.go likewise for the narrower name · text.go reads it from a bare text · waits.go finds the root of a chain of waits
 // shape.go removes values from a text · stack.go finds functions · known.go reads the list · accept.go matches it · tally.go reports on it
 // only.go keeps a cause while a run is shrunk · plan.go records causes in plans
+//
+// # Older names
+//
+// An entry of known.txt that ends with a chain of waits accepts the causes that its plan shows or, without a plan, all that
+// share its part before the chain.
 package cause
 
 import (

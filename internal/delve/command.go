@@ -1,6 +1,3 @@
-// Package delve supports debugging one step of a plan with Delve: it chooses the step, writes the command
-// that reports print, and explains why a run cannot stop there. The stop itself is a [sim.Breakpoint]; to
-// a Go guest, Delve attaches.
 package delve
 
 import (

@@ -1,5 +1,10 @@
 // Package evidence has the facts behind a finding as fields. The code that knows a fact records it here, so
 // that no other code has to find it again in a sentence. Package cause makes the name of a cause from them.
+//
+// # Limits
+//
+// Some code still parses a finished message: checker/story for its headlines and sentences, and simtest and simctl stress
+// for their reports.
 package evidence
 
 import (

@@ -4,6 +4,7 @@ import (
 	"flag"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -23,7 +24,7 @@ func must(t *testing.T, err error) {
 	}
 }
 
-// The pages agree with the records, show each of them, and have no other table.
+// The pages agree with the records, show or link to each of them, and have no other table.
 func TestPagesAreUpToDate(t *testing.T) {
 	var all []string
 	for _, page := range []string{"README.md", "docs/evaluation.md", "docs/real-systems.md"} {
@@ -33,6 +34,9 @@ func TestPagesAreUpToDate(t *testing.T) {
 		text, shown, err := Fill(checkout, page, string(old))
 		must(t, err)
 		all = append(all, shown...)
+		for _, link := range regexp.MustCompile(Dir+`/([\w-]+)\.md`).FindAllStringSubmatch(text, -1) {
+			all = append(all, link[1])
+		}
 		if *update {
 			must(t, os.WriteFile(file, []byte(text), 0o666))
 		} else if text != string(old) {
@@ -46,6 +50,27 @@ func TestPagesAreUpToDate(t *testing.T) {
 	for _, file := range files {
 		if name := strings.TrimSuffix(filepath.Base(file), ".md"); !slices.Contains(all, name) {
 			t.Errorf("no page shows %s", file)
+		}
+	}
+}
+
+// A build means nothing to a user, so only the records name one.
+func TestTheManualNamesNoRecordedBuild(t *testing.T) {
+	pages, err := filepath.Glob(filepath.Join(checkout, "docs", "*.md"))
+	must(t, err)
+	var manual strings.Builder
+	for _, page := range pages {
+		text, err := os.ReadFile(page)
+		must(t, err)
+		manual.Write(text)
+	}
+	files, err := filepath.Glob(fileOf(checkout, "[a-z]*"))
+	must(t, err)
+	for _, file := range files {
+		r, err := Read(checkout, strings.TrimSuffix(filepath.Base(file), ".md"))
+		must(t, err)
+		if strings.Contains(manual.String(), r.Commit) {
+			t.Errorf("a page in docs names the build %s", r.Commit)
 		}
 	}
 }
@@ -73,6 +98,8 @@ func withExample(t *testing.T, text string) (root string) {
 	root = t.TempDir()
 	must(t, os.MkdirAll(filepath.Join(root, Dir), 0o777))
 	must(t, os.WriteFile(fileOf(root, "hunts"), []byte(text), 0o666))
+	const template = `{{$r := record "hunts"}}[{{add $r.Rows ($r.Sum "seeds")}}](hunts.md)`
+	must(t, os.WriteFile(filepath.Join(root, Dir, "hunts.tmpl"), []byte(template), 0o666))
 	return root
 }
 
@@ -80,9 +107,9 @@ func TestEachFormHasTheFiguresOfTheTable(t *testing.T) {
 	const result = "1 of 2 in 1200 seeds; b is missed."
 	for form, want := range map[string]string{
 		"table": result + "\n\n| bug | result | seeds |\n|---|---|---|\n| [a](../a.yaml) | found \\| late | 1,200 |\n| b | missed | |\n" +
-			"\n[Hunts](../testdata/results/hunts.md), tuned; tests by language models; recorded at commit 0",
-		"summary":   "| [Hunts](../testdata/results/hunts.md) | " + result + " | One hunt each. | tuned; tests by language models | 0 |\n",
-		"headlines": "- [Hunts](../testdata/results/hunts.md) (tuned; tests by language models): " + result + "\n",
+			"\nRecord: [Hunts](../testdata/results/hunts.md) (tuned; tests by language models).",
+		"summary":  "| [Hunts](../testdata/results/hunts.md) | " + result + " | One hunt each. | tuned; tests by language models |\n",
+		"template": "[1202](../testdata/results/hunts.md)",
 	} {
 		page := "<!-- begin generated: " + form + " of hunts -->\nstale\n<!-- end generated -->"
 		got, _, err := Fill(withExample(t, example), "docs/page.md", page)
@@ -94,9 +121,9 @@ func TestEachFormHasTheFiguresOfTheTable(t *testing.T) {
 
 func TestVersion1NeedNotSayWhoWroteTheTests(t *testing.T) {
 	old := strings.NewReplacer("version: 2", "version: 1", "tests_by: language models\n", "").Replace(example)
-	got, err := render(withExample(t, old), "headlines", []string{"hunts"})
+	got, err := render(withExample(t, old), "table", []string{"hunts"})
 	must(t, err)
-	if want := "- [Hunts](hunts.md) (tuned): 1 of 2 in 1200 seeds; b is missed.\n"; got != want {
+	if want := "[Hunts](hunts.md) (tuned).\n"; !strings.HasSuffix(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }

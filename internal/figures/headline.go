@@ -16,7 +16,7 @@ import (
 //	{{sum "tests"}}              the sum of the numbers with which the cells of a column begin
 //	{{cell "all" "tests"}}       one cell, by any other cell of its row
 func (r *Record) Result() (string, error) {
-	functions := template.FuncMap{"rows": r.rows, "count": r.count, "sum": r.sum, "cell": r.cell}
+	functions := template.FuncMap{"rows": r.Rows, "count": r.Count, "sum": r.Sum, "cell": r.Cell}
 	t, err := template.New("headline").Funcs(functions).Parse(r.Headline)
 	if err != nil {
 		return "", err
@@ -26,10 +26,11 @@ func (r *Record) Result() (string, error) {
 	return b.String(), err
 }
 
-func (r *Record) rows() int { return max(len(r.Table)-1, 0) }
+// Rows leaves out the header.
+func (r *Record) Rows() int { return max(len(r.Table)-1, 0) }
 
 func (r *Record) column(name string) (cells []string, err error) {
-	if r.rows() == 0 || !slices.Contains(r.Table[0], name) {
+	if r.Rows() == 0 || !slices.Contains(r.Table[0], name) {
 		return nil, fmt.Errorf("the table has no column %q", name)
 	}
 	i := slices.Index(r.Table[0], name)
@@ -42,7 +43,8 @@ func (r *Record) column(name string) (cells []string, err error) {
 	return cells, nil
 }
 
-func (r *Record) count(column, pattern string) (n int, err error) {
+// Count counts the rows whose cell in a column matches a pattern.
+func (r *Record) Count(column, pattern string) (n int, err error) {
 	matcher, err := regexp.Compile(pattern)
 	if err != nil {
 		return 0, err
@@ -58,7 +60,8 @@ func (r *Record) count(column, pattern string) (n int, err error) {
 
 var leadingNumber = regexp.MustCompile(`^[\d,]+`)
 
-func (r *Record) sum(column string) (total int, err error) {
+// Sum adds the numbers with which the cells of a column begin.
+func (r *Record) Sum(column string) (total int, err error) {
 	cells, err := r.column(column)
 	for _, cell := range cells {
 		n, bad := strconv.Atoi(strings.ReplaceAll(leadingNumber.FindString(cell), ",", ""))
@@ -70,7 +73,8 @@ func (r *Record) sum(column string) (total int, err error) {
 	return total, err
 }
 
-func (r *Record) cell(row, column string) (string, error) {
+// Cell finds a row by any of its cells.
+func (r *Record) Cell(row, column string) (string, error) {
 	cells, err := r.column(column)
 	for i, cell := range cells {
 		if slices.Contains(r.Table[i+1], row) {

@@ -10,14 +10,13 @@ import (
 )
 
 // generated matches a part of a page that comes from records, with its form and their names.
-var generated = regexp.MustCompile(`(?s)<!-- begin generated: (table|summary|headlines) of ([^>]*) -->\n.*?<!-- end generated -->`)
+var generated = regexp.MustCompile(`(?s)<!-- begin generated: (table|summary|template) of ([^>]*) -->\n.*?<!-- end generated -->`)
 
 // Fill generates those parts in the text of a page, which is named from the root of the checkout. It returns the records that they show.
 func Fill(root, page, text string) (filled string, shown []string, err error) {
 	filled = generated.ReplaceAllStringFunc(text, func(old string) string {
 		m := generated.FindStringSubmatch(old)
-		names := strings.Fields(m[2])
-		part, problem := render(root, m[1], names)
+		part, names, problem := generate(root, m[1], strings.Fields(m[2]))
 		shown, err = append(shown, names...), errors.Join(err, problem)
 		opening, _, _ := strings.Cut(old, "\n")
 		return opening + "\n\n" + rebased(part, path.Dir(page)) + "\n<!-- end generated -->"
@@ -25,9 +24,18 @@ func Fill(root, page, text string) (filled string, shown []string, err error) {
 	return filled, shown, err
 }
 
+// generate returns a part of a page, and the records that it shows.
+func generate(root, form string, names []string) (text string, shown []string, err error) {
+	if form == "template" {
+		return fillTemplate(root, strings.Join(names, " "))
+	}
+	text, err = render(root, form, names)
+	return text, names, err
+}
+
 // render writes records in one of the forms. Its links are relative to Dir.
 func render(root, form string, names []string) (text string, err error) {
-	summary := [][]string{{"record", "result", "method", "basis", "commit"}}
+	summary := [][]string{{"record", "result", "method", "basis"}}
 	for _, name := range names {
 		r, err := Read(root, name)
 		if err != nil {
@@ -40,12 +48,9 @@ func render(root, form string, names []string) (text string, err error) {
 		subject := fmt.Sprintf("[%s](%s.md)", r.Subject, name)
 		switch form {
 		case "table":
-			const stamp = "%s, %s; recorded at commit %s, on %s. Command: `%s`\n"
-			text += result + "\n\n" + markdown(r.Table) + "\n" + fmt.Sprintf(stamp, subject, r.provenance(), r.Commit, r.Machine, r.Command)
-		case "headlines":
-			text += fmt.Sprintf("- %s (%s): %s\n", subject, r.provenance(), result)
+			text += result + "\n\n" + markdown(r.Table) + "\n" + fmt.Sprintf("Record: %s (%s).\n", subject, r.provenance())
 		case "summary":
-			summary = append(summary, []string{subject, result, r.Method, r.provenance(), r.Commit})
+			summary = append(summary, []string{subject, result, r.Method, r.provenance()})
 			text = markdown(summary)
 		}
 	}

@@ -4,6 +4,7 @@
 //	record.go    reading and writing a record
 //	headline.go  the figures that a headline takes from its table
 //	pages.go     the generated parts of pages
+//	template.go  tables that combine several records
 package figures
 
 import (

@@ -1,14 +1,3 @@
-// Package matrix lists the faults that a test with only a probe tries before any random ones.
-//
-// A seed of a real application takes many seconds, so random faults reach few of its requests: a budget of a hundred
-// seconds may reset six of forty. The fault matrix makes such a test finite. Its rows are the requests and the servers of
-// the baseline, its columns are kinds of faults, and each cell is one fault at one place. The first seeds of the test each
-// run a batch of cells, one after the other in one world.
-//
-//	matrix.go   the cells
-//	batches.go  their order, and the seed of each
-//	report.go   their results
-//	summary.go  those results as text
 package matrix
 
 import (

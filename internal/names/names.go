@@ -2,6 +2,13 @@
 //
 // A sim.NodeID prints itself without knowing its world, so the spelling is a setting of the process, like a
 // locale. It changes no run: identities and trace hashes use numbers.
+//
+// # Design
+//
+// Maelstrom's node names are a setting of the process. A sim.NodeID prints itself without knowing its world, and plans,
+// summaries and pages all rely on that. So a command that opens the scenario `maelstrom` switches the spelling for its
+// whole process, like a locale. Identities and hashes use numbers, so no run depends on it. The price is that one process
+// cannot report on that scenario and on another.
 package names
 
 import "sync/atomic"

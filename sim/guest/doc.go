@@ -21,4 +21,16 @@
 // Go guests need linux/amd64 or linux/arm64, the go command at run time, and no cgo. [Native] runs any other
 // program on linux/amd64, such as a database or a Python service, under ptrace.
 // docs/guests.md has examples, and docs/guest-reference.md the options and limits.
+//
+// # Coverage with go test -cover
+//
+//   - Go reports only on the packages of the command line and their imports, hence the second `./...`.
+//   - All values of -covermode work. The counts include the runs that measure the system, and those that shrink a failure.
+//   - Seeds and plans give the same runs as without -cover, unless the program depends on memory addresses or on the order
+//     in which unrelated packages are initialized.
+//   - Counters can keep a small generic function from being inlined into another package, which renames closures and so
+//     moves stalls. Its package is then left out and shows as not reached; go test -v names it. Move that function to a
+//     package of its own.
+//   - The test binary is started once more. It initializes its packages, and ends before TestMain.
+//   - The standard library, native programs and programs built with @version are left out.
 package guest

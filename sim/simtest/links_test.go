@@ -28,7 +28,7 @@ func TestLinksOfTheManual(t *testing.T) {
 	pages := slices.DeleteFunc(filesOf(t, repo, ".md"), func(page string) bool {
 		return page == "cmd/simctl/cli/testdata/reference.md" // a part of docs/simctl.md, whose links are checked there
 	})
-	for _, problem := range brokenLinks(repo, pages...) {
+	for _, problem := range brokenLinks(repo, append(pages, ".ci/README.md")...) {
 		t.Error(problem)
 	}
 }
@@ -90,24 +90,22 @@ func anchorsOf(repo fs.FS, page string) (anchors []string) {
 	return anchors
 }
 
-// The table of packages in docs/design.md has each folder of internal.
-func TestDesignListsTheInternalPackages(t *testing.T) {
-	_, table, _ := strings.Cut(pageText(t, "docs/design.md"), "| in `internal` |")
-	table, _, _ = strings.Cut(table, "\n\n")
-	var listed []string
-	for _, row := range strings.Split(table, "\n")[2:] {
-		listed = append(listed, strings.Fields(strings.NewReplacer("`", "", ",", "").Replace(strings.Split(row, "|")[1]))...)
+// functionLink matches a link from the name of a function or method to its file.
+var functionLink = regexp.MustCompile("\\[`(?:(\\w+)\\.)?(\\w+)`\\]\\(\\.\\./([^)]+\\.go)\\)")
+
+func TestDesignNamesFunctionsThatExist(t *testing.T) {
+	links := functionLink.FindAllStringSubmatch(pageText(t, "docs/design.md"), -1)
+	if len(links) < 10 {
+		t.Errorf("the page names %d functions, want 10 or more", len(links))
 	}
-	entries, err := os.ReadDir("../../internal")
-	if err != nil {
-		t.Fatal(err)
-	}
-	var folders []string
-	for _, e := range entries {
-		folders = append(folders, e.Name())
-	}
-	if slices.Sort(listed); !slices.Equal(listed, folders) {
-		t.Errorf("the table has %v, and the folder %v", listed, folders)
+	for _, link := range links {
+		receiver, name, file := link[1], link[2], link[3]
+		if receiver != "" {
+			receiver = `\(\w+ \*?` + receiver + `(\[\w+\])?\) `
+		}
+		if !regexp.MustCompile(`(?m)^func ` + receiver + name + `\(`).MatchString(pageText(t, file)) {
+			t.Errorf("%s: that file has no such function", link[0])
+		}
 	}
 }
 

@@ -29,10 +29,60 @@
 //
 // `beside set spread=150ms` below them adds a second run, which may have steps too.
 //
-// Code between fences is shown as it is. docs/course.md has the format.
+// Code between fences is shown as it is.
 //
 // Contents: parse.go, markdown.go, facts.go, answers.go, text.go the file ·
 // session.go its runs · judge.go, truth.go, experiment.go grading ·
 // show.go, steps.go, stretch.go, measure.go, exhibit.go what is shown · play.go, pager.go a lesson in a terminal ·
 // state.go what the student has done · catalogue.go the lessons of this project.
+//
+// # Queries
+//
+//   - `holds`, `holds PROPERTY`, `holds everything`: yes or no
+//   - `leaders at 1s`, `leader at 1s`, `takeovers`: how many servers believe that they lead; which one does; how often one
+//     took over
+//   - `answer c1#21`, `answered`, `answered c1 c2`: the result of an operation; how many operations completed
+//   - `figure NAME`: a measurement of the scenario
+//   - `often over 20 seeds`: whether the property is violated never, sometimes or always
+//   - `least NAME=A,B over 20 seeds`: the first value with which no run violates it
+//
+// With `about` before a query, the nearest answer is right. With ` with CHANGE` after it, the query is about the changed
+// run.
+//
+// # Changes
+//
+// A change is a comma-separated list of what-if commands (docs/simctl.md); the browser shows yours in that form, ready to
+// copy. Lessons have two more. `about PROPERTY` selects another property. `over 20 seeds` makes that many runs, at most
+// 10,000, each with its own faults unless the change edits them.
+//
+// # Lines that show something
+//
+//   - `story`, `story with CHANGE`: the summary of the run
+//   - `why`: its explanation
+//   - `run SCENARIO`: a run of that scenario
+//   - `recording NAME`: the stored summary of a real system's run: redis-sentinel (split brain), redsync-pause or
+//     redsync-clock (two holders of a lock). It has no timeline, and cannot be changed
+//   - `measure NAME=A,B over 20 seeds`: the results for each value; append `: latency, NAME` to choose measurements
+//   - `step NODE KIND WORDS as "CAPTION"`: a step of your choice, in the `story`, `run` or `beside` above it
+//   - `beside CHANGE`: the lesson's first run with that change, next to the `story` or `run` above it; a terminal shows it
+//     below
+//   - `hint TEXT`: the text, in the browser only; use it to refer to the site's controls
+//
+// Up to six `step` lines replace the steps that the simulator would choose, and the verdict follows them. Each takes the
+// first trace record after the previous step that matches: `step n3 send Vote yes as "n3 votes yes"`. KIND is a record's
+// `kind` in simctl export --format jsonl, such as `send`, `deliver`, `timer`, `crash`, `fault` or `heal`. NODE and WORDS
+// are optional. Each word must occur in the record's peer, type, text or changed view fields (role=leader). A step that
+// matches nothing is an error. In the browser, the player opens just before the first step, and stops after the last one or
+// at the violation.
+//
+// # Accepted forms
+//
+//   - separator of settings: `,`, `;`, `|`, `·` or `•`, or a new line with `>`; teaches: takes free text up to a `·`
+//   - answer: `- [ ]`, `* [ ]` or `1. [ ]`, on one or more lines; an `x` in the box is ignored
+//   - dash before its explanation: ` - `, ` -- `, ` – ` or ` — `, one kind per list; use ` — ` if the answer contains ` - `
+//   - text: headings, lists, quotations, links, emphasis and code; fenced code and tables are shown as typed, indented code
+//     and HTML as ordinary text
+//   - notes: `<!-- comments -->` are not shown, but students can read them in the site's source
+//
+// A lesson and a --state file may have up to 1 MiB each, an answer 51 lines, and a list 8 levels.
 package lesson

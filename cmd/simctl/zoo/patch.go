@@ -50,7 +50,7 @@ func ReadDir(dir string, known []*scenarios.Scenario) ([]*Patch, error) {
 		return nil, err
 	case len(files) == 0:
 		return nil, fmt.Errorf("there are no patches in %s (change into a checkout of distsim, or name one with --root DIR; "+
-			"CONTRIBUTING.md says how to write your own, NUMBER-NAME%s)", dir, Extension)
+			"docs/extending.md says how to write your own, NUMBER-NAME%s)", dir, Extension)
 	}
 	var all []*Patch
 	for _, file := range files {

@@ -1,11 +1,3 @@
-// Package fleet is the command line of simfleet, for any scenarios:
-//
-//	os.Exit(fleet.Main(all...)) // in func main; all lists your scenarios
-//
-// Hunts take the flags and print the reports of simctl's. Package work says how they are divided.
-//
-// Contents: fleet.go the commands · connect.go which server · hunt.go hunt, resume, results ·
-// worker.go worker · status.go status, stop, forget.
 package fleet
 
 import (

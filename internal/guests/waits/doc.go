@@ -14,4 +14,23 @@
 //	logs.go           errors that a node has logged
 //	faults.go         the fault that a line goes back to
 //	stacks.go         the stacks of the threads in a chain
+//
+// # Design
+//
+// Waits are found only when a run is shown. A run that keeps its records asks each guest for its threads, sockets and locks
+// as faults begin and at a liveness violation, which adds no record. The chain of waits joins that with the trace, so hunts
+// pay nothing for it.
+//
+// # What the chain says of a node
+//
+//   - waits for a reply, or for data after a subscription: since when, and what became of the connection
+//   - waits for a mutex: the holder, and what that waits for in turn
+//   - waits for a channel, a timer or the like: the function and line, and whether any timer is due soon
+//   - retries in vain: the answer, error or refusal that it keeps getting, or that it has not retried since the faults
+//     ended
+//   - has gone silent: the poll or subscription that it no longer sends, and its last request and error
+//   - has lost a thread: the error with which Python or Java has ended it
+//   - keeps exiting, or is down: since when, and why
+//   - is a database that does not answer: the session that holds the advisory lock, or else one that has long been idle in
+//     a transaction
 package waits

@@ -1,10 +1,3 @@
-// Package servers runs the installed PostgreSQL and Redis, and Java programs, as nodes, each in one line:
-//
-//	w.AddNamedServer("db", servers.Postgres(schema).Node())
-//
-// PostgreSQL and Redis listen on their usual ports, ask for no password, and keep their files in /data. A supervisor restarts them a
-// second after an exit. Their view has the field "role", so the fault targets leader and follower select a primary and a
-// replica. The functions need no test, and are cheap enough to call in every run.
 package servers
 
 import (

@@ -16,4 +16,10 @@
 // supporting.go what spare rows are used for ·
 // futures.go the point of no return · nearest.go what little would have saved the run · text.go the
 // explanation as text · unusual*.go the steps that differ most from those of passing runs; see [Rank].
+//
+// # Design
+//
+// Unusual steps are ranked by facts about steps, not by coverage of runs. Passing runs execute the same lines as failing
+// ones, so the unit of comparison is one call of a handler. The weights are fitted to the zoo and the fixtures, and judged
+// on bugs that were written afterwards.
 package causes

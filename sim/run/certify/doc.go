@@ -17,4 +17,16 @@
 // If too few perturbed plans failed (Enough is 0), MeasureFutures gives Expect.Futures: many more seeds, or
 // reruns that are reseeded from a record on. The latter count only if the changed code runs exactly as
 // before up to that record, since a shift in timing would steer all of them past the bug at once.
+//
+// # What a certificate can miss
+//
+//   - Perturbed plans miss a bug that keeps its failure rate in less than 1 case of 1,000. That is 2 of 1,000 if a budget
+//     or Ctrl-C cut the first count short.
+//   - The fewer plans failed before, the more must pass. For a very rare failure no number is enough.
+//   - Runs with the same trace count once. So a fix cannot be confirmed for a system whose runs do not vary with the seed.
+//   - Retimed plans keep the seed, and aim the faults at other events. They can find a bug that has moved, but their passes
+//     are not evidence.
+//   - Only plans with guests or an audit record their causes. For others, every violation of the property counts.
+//   - Violations of other properties are listed, and do not change the verdict. A run that one of them ends early is no
+//     pass.
 package certify

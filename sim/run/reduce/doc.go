@@ -7,4 +7,29 @@
 // violates the property as it stands, with no option set; it lies inside the fault model if the first
 // one did, and within the first run's Bounds; if the property had to hold in the first run, it has to
 // with the small plan's parameters; and the same run gives the same plan, unless the search was stopped.
+//
+// # Design
+//
+// Scenes are shrunk as scenes. Removing one of a hundred faults shifts all later events, and the failure is gone. So
+// shrinking first plays a few of the scenes at the start of runs with other seeds, and removes single faults from a short
+// run that fails.
+//
+// A fault is moved rather than isolated. With guests a search has only about 60 reruns, and removing an early fault makes
+// the decisive one miss its sync or packet. But a run is unchanged up to the first fault that is removed. So shrinking
+// bisects for the last fault that is needed, and aims it at a sync or packet of the same sort that has few faults before
+// it.
+//
+// # What a shrunk plan keeps
+//
+// Each item has a property of the failing run, and then what follows for the shrunk plan.
+//
+//   - violates a property that must hold: has parameters with which it still must hold
+//   - is within the fault model: stays within it
+//   - is of a go test with a fault model: has no fault shorter than Faults.Least (by default 300ms), unless the test can
+//     generate one or the failing run has one
+//   - has faults that no model covers, as with Config.Script alone: may lack some of them; the others are unchanged
+//   - has an operation that the scenario's NeverChosen reports: keeps the clients' own code
+//
+// simctl fixed perturbs a plan within the same bounds, but also moves a script as a whole. If the original plan passes, and
+// a shrunk one outside these bounds fails, go test says so and does not fail.
 package reduce

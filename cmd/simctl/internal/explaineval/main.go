@@ -9,6 +9,11 @@
 //
 // The cache keeps the shrunk plans and their faulty steps. A plan is used for as long as it fails, so
 // empty the cache after a change to hunting or shrinking. Apart from CPU times, the output is deterministic.
+//
+// # Tuning
+//
+// A step is faulty if it has another result when the bug is switched off in that step alone. Tune the ranking only on the
+// zoo and the fixtures, never on testdata/heldout.
 package main
 
 import (

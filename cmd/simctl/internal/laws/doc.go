@@ -10,4 +10,19 @@
 //	corpus_test.go    the services that are tested from Go
 //	durable_test.go   more of those, whose servers save their state
 //	projects_test.go  finds the Compose projects in testdata/laws
+//
+// # What the gate samples
+//
+// The gate samples a few seeds of each correct mode, and of those that are not costly also with one other planner or set of
+// faults. It shrinks one bug of each property, and searches for a bug only if its seed in first-seeds.txt no longer shows
+// it. `sweeps` runs 200 seeds and all of those settings, and shrinks every bug.
+//
+// A bug that has struck is reported: each bug prints `damage done` when it does lasting damage, and that seed must fail, or
+// its summary must name the limit that the bug declares. struck_test.go describes the marks. The gate samples one seed of
+// each bug, and `sweeps` runs 24.
+//
+// Give a new feature a service in the corpus, with a correct mode and bugs that the variable BUGS switches on. For a test
+// in Go, add it to corpus_test.go. A Compose project needs only a folder in testdata/laws, with a laws.yaml that lists its
+// bugs, as in tiers. subject_test.go explains the keys. A new planner or option for faults is a line in settings_test.go,
+// and every service then gets it.
 package laws

@@ -8,6 +8,15 @@
 //
 // A position is a hash of all operations so far. Each key has a folder, in which POSITION.tape begins with the operation
 // that leads there, and POSITION.snapshot has the processes at that position.
+//
+// # Design
+//
+// The cache of boots records what the tracer does to real processes. Those own no socket, signal mask or writable file, so
+// they are a function of eleven operations, such as "run to the next stop" and "write memory". While a run repeats recorded
+// operations, the simulator and the tracer work as ever, but no real process exists. At the first difference the tracer
+// restores the latest snapshot, and performs the rest for real. So no state of the simulator is ever copied, and files
+// serve all workers and later commands, which `fork` could not. If an operation then gives another result, the run starts
+// again without the cache.
 package checkpoint
 
 import (

@@ -1,14 +1,3 @@
-// Package traffic describes the payloads of guests for people. It recognizes HTTP/1.1, HTTP/2 with gRPC,
-// PostgreSQL, Redis with its cluster bus, MongoDB and TLS by content, and shows what is printable of anything else.
-//
-// Each segment gets a title: one printable line, with its messages joined by "; ". A title begins with a square
-// bracket if and only if the segment has nothing but housekeeping, or a part of a message that another one shows.
-// Long payloads are cut, but two short ones of different meaning have different titles, apart from credentials and common headers.
-//
-// A segment also gets its parts: the requests, which are numbered, the replies with the numbers of their requests,
-// and the pushes. They do not depend on the length of the title.
-//
-// Any bytes are valid input, and the memory of a connection is bounded.
 package traffic
 
 import (

@@ -1,22 +1,3 @@
-// Package checks decides whether a service has recovered from faults, by comparing it with a run without any: the baseline.
-//
-// One success proves little. Of two replicas, one may answer 500 for ever, and a job that runs every five minutes may be
-// dead while all requests succeed. So a healed service gets the schedule of the baseline, which is idle time and then
-// paced load. It must do again what it did there.
-//
-//	checks.go    the order of the checks
-//	learn.go     the baseline's schedule
-//	load.go      rounds of the probe or the clients
-//	promise.go   the time that a check gets, and the faults that it blames
-//	service.go   passes in a row, and calls that never end
-//	health.go    health checks
-//	routines.go  the requests that the baseline repeats
-//	compare.go   those requests after the healing; variants.go has what may differ
-//	capacity.go  pools of connections
-//	control.go   failures that need no fault
-//	watch.go     the requests of a run; kinds.go groups them
-//	provoke.go   the load for a fault that waits for one request
-//	released.go  the rules of semantics 3
 package checks
 
 import (

@@ -1,13 +1,3 @@
-// Package cluster reads the events of the guest's package watch. It checks Raft's safety, and describes the servers
-// and their RPCs up to the first failure of a run.
-//
-//	cluster.go  the servers and their changes
-//	safety.go   the check
-//	network.go  partitions
-//	calls.go    which server has handled which call
-//	report.go   the description
-//	history.go  its rows about servers
-//	page.go     the run for the player
 package cluster
 
 import (

@@ -119,4 +119,10 @@
 //	native_datagram.go     Unix datagram sockets
 //	native_tcptable.go     /proc/net/tcp
 //	native_shared.go       saves and restores /dev/shm
+//
+// # Design
+//
+// The files of a service lie below its disk. As on overlayfs, a file is copied up when it first changes, and a removed name
+// leaves a whiteout. So a boot pays only for the files that it uses, and changes have the crash model of the disk. The
+// overlay takes any source of files as its lower layer.
 package linux

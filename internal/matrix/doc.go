@@ -1,0 +1,49 @@
+// Package matrix lists the faults that a test with only a probe tries before any random ones.
+//
+// A seed of a real application takes many seconds, so random faults reach few of its requests: a budget of a hundred
+// seconds may reset six of forty. The fault matrix makes such a test finite. Its rows are the requests and the servers of
+// the baseline, its columns are kinds of faults, and each cell is one fault at one place. The first seeds of the test each
+// run a batch of cells, one after the other in one world.
+//
+//	matrix.go   the cells
+//	batches.go  their order, and the seed of each
+//	report.go   their results
+//	summary.go  those results as text
+//
+// # Rows
+//
+// A request has a row if the servers send it in both halves of the baseline run. A COMMIT is named after the statement
+// before it. A request that both a handler and a worker send has two rows.
+//
+// A request that first appears after a fault, such as one to a spare server or one that records an error, joins the matrix.
+// It gets a reset and a lost reply, each right after that first fault. A seed adds at most four such requests, and after
+// the fault of a server only if the probe is cheap.
+//
+// These have no rows, and get faults only from random seeds:
+//
+//   - Requests that a server sends only while it boots, or only for the first run of the probe.
+//   - The single requests of a protocol that distsim cannot read, such as TLS. They share the row `data`. If a request
+//     begins with readable words, as in MySQL's protocol, the first two are its name.
+//   - BEGIN, ROLLBACK and the preparation of a statement.
+//
+// # Order and length
+//
+// The first seed has resets: at most 48, and for at most about 40 CPU-seconds. Then come an outage of the main back end, a
+// power loss of all servers, and one restart in an outage. After that, requests and servers each get half of the work, in
+// the order of the tables.
+//
+// A delay lasts 35 s if idle time is cheap. In a restart in an outage the back ends are down for 70 s, for 15 s if the boot
+// is expensive, or until the caller has reached a limit such as on-failure:5. Seeds 4 and 8 have first boots of their own.
+//
+// Within a batch, the fault of the next request begins as soon as one has struck. Unless the probe is cheap, no checks come
+// between them, as lasting damage still shows at the end of the batch. A later fault can repair such damage, and so hide
+// it. A request that the baseline has only after idle time, such as a new connection of a pool, gets that time first. A
+// cell whose request does not come runs again in a new world. It has never struck only if no earlier fault can be the
+// reason.
+//
+// # Why cells share a run
+//
+// A run for each cell of a fault matrix would pay for a start and for all checks each time. So only a failure gets runs of
+// single cells. A batch is a seed, which lets parallel runs, shards, journals and simfleet divide a matrix without knowing
+// of it. The price is that each batch confirms a shared defect for itself.
+package matrix
