@@ -154,8 +154,14 @@ func (a *app) reportExplained(r *failure.Report, format string) (err error) {
 		return in("--lines", r.NoLines)
 	case err == nil && r.Against != nil && r.Against.Problem != "":
 		return fmt.Errorf("--against %s: %s", r.Against.Other, r.Against.Problem)
+	case err == nil && doc.of.Probed() && !hasLines(r.Why.Unusual):
+		doc.of.Env.Notef("note: no source line stands out; start with the handlers of the steps above")
 	}
 	return err
+}
+
+func hasLines(u *causes.Unusual) bool {
+	return u != nil && (len(u.Functions) > 0 || slices.ContainsFunc(u.Steps, func(s causes.UnusualStep) bool { return len(s.Lines) > 0 }))
 }
 
 // explainPlan is the command.

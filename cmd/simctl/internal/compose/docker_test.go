@@ -116,6 +116,13 @@ print "[$reply]\n"`))
 	semanticstest.Sides(t, semantics.PublishedPorts, "[]\n", "8080 8081 [echo hello]\n", printedBy(t, p))
 }
 
+func TestANameServerOfTheProjectCanResolveNames(t *testing.T) {
+	p := loaded(t, "  a: {command: perl server.pl}"+perlUser, perlFiles(`socket U, 2, 2, 0; bind U, pack('Snx12', 2, 53) or die; print addresses('a'), "\n"`))
+	if got := printedBy(t, p)(int(semantics.NameServer)); got != "10.0.0.1\n" {
+		t.Errorf("a program with a socket on port 53 has resolved %q", got)
+	}
+}
+
 func TestRuleTrustStore(t *testing.T) {
 	p := loaded(t, perlUser, perlFiles(`print open(F, '/etc/ssl/certs/ca-certificates.crt') ? scalar <F> : "none\n"`))
 	semanticstest.Sides(t, semantics.TrustStore, "none\n", "-----BEGIN CERTIFICATE-----\n", printedBy(t, p))

@@ -105,7 +105,7 @@ func (c *Checker) awaitService(passes int) bool {
 	keeps := c.Account.KeepsCalls
 	defer func() { c.Account.KeepsCalls = keeps }()
 	return c.await(promise{
-		property: recovery.Recovers, ends: "a try of the service succeeds", kept: kept, prompt: prompt, violation: violation,
+		property: recovery.Recovers, ends: "the load succeeds again", kept: kept, prompt: prompt, violation: violation,
 		overdue: func() (bool, bool) { return c.notServed(rounds) },
 	})
 }

@@ -111,7 +111,7 @@ type portTable struct {
 	diverted []wire.Addr // see wire.Divert
 }
 
-// diverts reports whether the simulator answers at a local address, if no socket does.
+// diverts reports whether the simulator can answer at a local address.
 func (t *portTable) diverts(to wire.Addr) bool {
 	return to.IsLoopback() && (slices.Contains(t.diverted, to) || slices.Contains(t.diverted, wire.At(anyIP, to.Port())))
 }

@@ -126,7 +126,7 @@ func (u *udpSocket) prepare(to wire.Addr, control []byte) (t transmission, e err
 func (u *udpSocket) transmit(h ipHeader, b []byte) {
 	switch {
 	case u.s.sendsOutside(h.from, h.to, b):
-	case !u.s.net.isLocal(h.to.IP()), u.s.net.udp.diverts(h.to) && u.s.udpSocketFor(h.from, h.to) == nil:
+	case !u.s.net.isLocal(h.to.IP()), u.s.divertsDatagram(h):
 		m := wire.Message{Kind: wire.Datagram, ID: int64(h.tos), Local: h.from, Peer: h.to, Data: b}
 		if u.connected {
 			m.N = 1
@@ -135,6 +135,13 @@ func (u *udpSocket) transmit(h ipHeader, b []byte) {
 	case !u.s.deliverDatagram(h, b) && h.to == u.peer.inet:
 		u.refused()
 	}
+}
+
+// divertsDatagram lets no socket take what is sent to a diverted address. So a DNS server on 0.0.0.0:53 does not get
+// the queries for Docker's. A port that is diverted on all addresses yields to a socket.
+func (s *system) divertsDatagram(h ipHeader) bool {
+	ports := &s.net.udp
+	return ports.diverts(h.to) && (slices.Contains(ports.diverted, h.to) || s.udpSocketFor(h.from, h.to) == nil)
 }
 
 // refused handles the notice that the peer's port is closed.
