@@ -30,7 +30,17 @@
 // # Searches that get stuck
 //
 // If the searches of a register or of a key without appends get stuck, smaller histories are searched that have a legal
-// order whenever the real one has: a window around that place, with all values or only some. That finds a few operations
+// order whenever the real one has: a window around the operation at which they got stuck, with all values or only some. That finds a few operations
 // that contradict each other after any amount of traffic, though perhaps not the first ones to. In Go this is the field
 // Refute of a checker.Spec.
+//
+// # Unknown outcomes in a Porcupine model
+//
+// Step gets nil as the output of such an operation or, in the second form, a value that the caller passes.
+//
+// The second form fits an unchanged model whose writes ignore their output, or whose output has a field such as `unknown`.
+// A compare-and-swap or a counter needs a case for unknown outcomes. If Step is seen to break its rule, you get an error
+// instead of a violation. A rejected write can look like a rejected read, so a violation ends with a warning if Step has
+// rejected any unknown outcome in its partition. The checker also tries the history's most frequent outputs first, but a
+// model that silently drops the effect of such an operation can still cause a false alarm.
 package checker

@@ -60,4 +60,12 @@
 //	installed.RunLongFaults(model)                     // until the faults that outlast Model.Most have healed
 //
 // [Installed.Scenes] says when each scene began, and an [Excerpt] plays only some scenes of a seed.
+//
+// # Why scenes
+//
+// Faults follow the protocol's steps. Hard bugs need three or four short situations in a row, in each of which a majority
+// can work. Faults at random times pile up or come too far apart, so the scenes planner counts server steps instead. It
+// acts only at instants without another event, so a replay, which schedules the same faults in advance, cannot order them
+// differently. It lacks some kinds of faults and long situations, so hunts keep the timed planner for a share of their
+// seeds. There is no coverage guidance.
 package faults

@@ -123,7 +123,7 @@ func (w *World) selecting(m *machine, ev *event, segment guests.Segment) *connec
 			continue
 		}
 		if len(r.text) > 0 && lower == nil {
-			lower = lowerASCII(data)
+			lower = lowerASCII(guests.Searchable(segment))
 		}
 		switch {
 		case r.Only != nil && !r.Only(segment):

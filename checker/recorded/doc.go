@@ -52,4 +52,11 @@
 //     element that was read or acknowledged. Without a strong read the result is inconclusive.
 //   - In `monotonic`, the orders of each key's values and of real time must have no cycle. A key that does not exist yet
 //     reads as -1 or `nil`.
+//
+// # Limits of a file
+//
+// A file is refused if an operation or a line has more than 1 MiB or 100 levels of nesting, or if the file has more than
+// 5,000,000 operations, 512 MiB of values or 2 GiB of text. So is a gzip file that expands to more than 16 MiB and 100
+// times its size: decompress it first. Under `ulimit -v` on Linux the limit is one operation for every 2 KiB, so 2,000,000
+// at `ulimit -v 4000000`.
 package recorded

@@ -34,7 +34,7 @@
 // crash of a process that had handled missing work, and for `recovers` the faults of the failing episode. If a process
 // panics or exits, a loss on another disk is shown only if messages lead from there to that process.
 //
-// The remarks in brackets mean:
+// Several faults may share a row, divided by |. The phrases in a row mean:
 //
 //   - `on POST /charge … from queue`: the request that the node was serving when it logged the line
 //   - `on the reply of db to INSERT …`: the line followed a reply to the node's own request

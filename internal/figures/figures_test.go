@@ -58,8 +58,10 @@ func TestPagesAreUpToDate(t *testing.T) {
 func TestTheManualNamesNoRecordedBuild(t *testing.T) {
 	pages, err := filepath.Glob(filepath.Join(checkout, "docs", "*.md"))
 	must(t, err)
+	studies, err := filepath.Glob(filepath.Join(checkout, "docs", "*", "*.md"))
+	must(t, err)
 	var manual strings.Builder
-	for _, page := range pages {
+	for _, page := range append(pages, studies...) {
 		text, err := os.ReadFile(page)
 		must(t, err)
 		manual.Write(text)
@@ -134,6 +136,8 @@ func TestOurRecordsHaveTheNewestVersion(t *testing.T) {
 	must(t, err)
 	for _, file := range files {
 		r, err := Read(checkout, strings.TrimSuffix(filepath.Base(file), ".md"))
+		must(t, err)
+		_, err = r.Result()
 		must(t, err)
 		if r.Version != version {
 			t.Errorf("%s has version %d, want %d", file, r.Version, version)

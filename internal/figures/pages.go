@@ -10,7 +10,7 @@ import (
 )
 
 // generated matches a part of a page that comes from records, with its form and their names.
-var generated = regexp.MustCompile(`(?s)<!-- begin generated: (table|summary|template) of ([^>]*) -->\n.*?<!-- end generated -->`)
+var generated = regexp.MustCompile(`(?s)<!-- begin generated: (\w+) of ([^>]*) -->\n.*?<!-- end generated -->`)
 
 // Fill generates those parts in the text of a page, which is named from the root of the checkout. It returns the records that they show.
 func Fill(root, page, text string) (filled string, shown []string, err error) {
@@ -52,6 +52,8 @@ func render(root, form string, names []string) (text string, err error) {
 		case "summary":
 			summary = append(summary, []string{subject, result, r.Method, r.provenance()})
 			text = markdown(summary)
+		default:
+			return "", fmt.Errorf("%q is no form; want table, summary or template", form)
 		}
 	}
 	return text, nil

@@ -1,5 +1,7 @@
 package guests
 
+import "slices"
+
 // A Segment is a packet between guests, as planners and faults see it.
 type Segment interface {
 	// NewData is the payload of a TCP segment that is sent for the first time; nil for any other packet.
@@ -80,4 +82,14 @@ type Freezer interface {
 	// Freeze stops the process until thaw is called, and calls waited whenever it would have run meanwhile.
 	// It returns nil if the node has no such process.
 	Freeze(waited func()) (thaw func())
+}
+
+// Searchable is the data in which a fault looks for its text. If NewData hides secrets, it has both forms:
+// a plan may name the real text, and planners see only the masked one.
+func Searchable(s Segment) []byte {
+	masked, ok := s.(interface{ Unmasked() []byte })
+	if !ok || masked.Unmasked() == nil {
+		return s.NewData()
+	}
+	return slices.Concat(s.NewData(), []byte{0}, masked.Unmasked())
 }

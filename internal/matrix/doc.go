@@ -19,7 +19,7 @@
 // It gets a reset and a lost reply, each right after that first fault. A seed adds at most four such requests, and after
 // the fault of a server only if the probe is cheap.
 //
-// These have no rows, and get faults only from random seeds:
+// These have no rows of their own, and get faults only from random seeds:
 //
 //   - Requests that a server sends only while it boots, or only for the first run of the probe.
 //   - The single requests of a protocol that distsim cannot read, such as TLS. They share the row `data`. If a request
@@ -30,7 +30,7 @@
 //
 // The first seed has resets: at most 48, and for at most about 40 CPU-seconds. Then come an outage of the main back end, a
 // power loss of all servers, and one restart in an outage. After that, requests and servers each get half of the work, in
-// the order of the tables.
+// the order of [RequestColumns] and [ServerColumns].
 //
 // A delay lasts 35 s if idle time is cheap. In a restart in an outage the back ends are down for 70 s, for 15 s if the boot
 // is expensive, or until the caller has reached a limit such as on-failure:5. Seeds 4 and 8 have first boots of their own.

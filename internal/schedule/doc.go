@@ -16,7 +16,7 @@
 // # The start of a seed
 //
 // If the boots of a test's native programs take about a CPU-second or more, 48 seeds in a row share their first boot,
-// unless it has faults. In three of four, the clients' first operations are the same too, if they have many.
+// unless it has faults. In three of four seeds, the clients' first operations are the same too, if they have many.
 //
 // Clients wait for each server that opens a TCP port within 30 s. If they have only a few operations, most faults wait
 // until one has succeeded. Aged seeds idle for one to ten minutes, or less where that is expensive. Restarts are limited so

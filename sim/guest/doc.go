@@ -24,7 +24,7 @@
 //
 // # Coverage with go test -cover
 //
-//   - Go reports only on the packages of the command line and their imports, hence the second `./...`.
+//   - Go reports only on the packages of the command line and their imports, so use go test -coverpkg=./... ./...
 //   - All values of -covermode work. The counts include the runs that measure the system, and those that shrink a failure.
 //   - Seeds and plans give the same runs as without -cover, unless the program depends on memory addresses or on the order
 //     in which unrelated packages are initialized.
@@ -33,4 +33,32 @@
 //     package of its own.
 //   - The test binary is started once more. It initializes its packages, and ends before TestMain.
 //   - The standard library, native programs and programs built with @version are left out.
+//
+// # Sources of nondeterminism in a Go guest
+//
+//   - `select`, map order, math/rand, crypto/rand, `maphash`, temporary names: seeded
+//   - maps with pointer keys, sync.Map: in the order of assignment, not of addresses
+//   - sync.Pool, weak pointers: never cleared
+//   - finalizers, cleanups: never run
+//   - runtime.ReadMemStats: all zero
+//   - memory addresses, runtime/metrics: repeatable with the same plan and environment, but changed by GOGC
+//
+// # The Antithesis SDK
+//
+// Guests are built with the tag enable_antithesis_sdk, and ANTITHESIS_SDK_LOCAL_OUTPUT names a device that the simulator
+// reads. To ignore a program's assertions, put ANTITHESIS_SDK_LOCAL_OUTPUT= into its Env. Without that, a test fails if its
+// assertions cannot be checked: with an SDK before v0.5.0, which needs cgo, with another value of that variable, or if the
+// SDK logs that it cannot use its output (the property `assertions`).
+//
+// # IPv6
+//
+// It depends on the node:
+//
+//   - with Program.IPv6 or an image, a Compose service, or a test under simctl stress: as on Linux: a listener at :7000 is
+//     dual-stack, and `lo` lists ::1
+//   - any other Go guest: only where the program names it, as in [::1]:7000 or tcp6. A listener at :7000 is IPv4, so ::1
+//     does not reach it
+//   - any other native program, and Prepare: none: `socket` fails with EAFNOSUPPORT, and most programs fall back to IPv4
+//
+// Runtimes make other system calls when they find IPv6, so Program.IPv6 gives each seed another run.
 package guest

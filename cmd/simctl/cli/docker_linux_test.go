@@ -83,8 +83,21 @@ x-sim: {date: 2030-01-01}
 	in.write("settings.env", "STRIPE_KEY=hushfile\n")
 	in.write("app.sh", `. /run/secrets/settings; echo $TOKEN $STRIPE_KEY; [ $(date +%Y) = 2030 ]`)
 	in.write("testdata/sim/compose/expiry.yaml", "version: 1\nscenario: compose\nseed: 1\nsemantics: 3\ndate: 2040-01-01\nfaults: []\n")
-	if out := in.with("TOKEN=hushshell").says(1, "test --seed 1", "<TOKEN> <settings>"); strings.Contains(out, "hush") {
+	out := in.with("TOKEN=hushshell").says(1, "test", "<TOKEN> <settings>") + in.says(1, "test", "<settings>")
+	if strings.Contains(out, "hush") {
 		t.Errorf("a secret is in:\n%s", out)
+	}
+}
+
+func TestAFaultSelectsATextThatIsMasked(t *testing.T) {
+	in := withCompose(t, `services:
+  web: {command: perl echo.pl, ports: ["8080:80"]}
+  app: {command: sh -c 'sleep 1; perl send.pl $ROUTING_KEY | grep GET', x-sim: {role: client}}
+`)
+	in.write(".env", "ROUTING_KEY=orders\n")
+	for text, status := range map[string]int{"orders": 1, "others": 0} {
+		in.write("plan.yaml", "version: 1\nscenario: compose\nseed: 1\nsemantics: 4\nfaults: [{reset_connection: {contains: "+text+"}, at: 500ms, for: 5s}]\n")
+		in.says(status, "run plan.yaml")
 	}
 }
 

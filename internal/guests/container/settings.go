@@ -21,7 +21,7 @@ type Settings struct {
 	Unowned  []string // the targets of volumes that stand for a real folder, whose owner differs between machines
 	Secrets  Secrets
 
-	AlwaysMasks bool // the plan has digests of secrets, so no release without the rule MaskedSecrets has recorded it
+	AlwaysMasks bool // the run need not repeat a trace that was recorded without the rule MaskedSecrets
 
 	// Health is like Options.Health, for a server whose log says when it is ready. It sets the view field "healthy".
 	Health        []string

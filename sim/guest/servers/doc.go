@@ -17,4 +17,12 @@
 //
 // A Compose service whose command is `java` gets the serial collector, the quick compiler and no counters too, but no class
 // archive: for a Spring Boot service, making one took as long as 30 boots gain by it, and the cache of boots saves more.
+//
+// # PostgreSQL
+//
+// About its setup:
+//
+//   - PostgreSQL runs `initdb` and the schema once, and later runs start from that cached disk. It has small buffers, no
+//     JIT and no Unix socket, and allows prepared transactions. Its lock file is replaced at every boot, since it refuses
+//     to start with one that a power loss has left empty.
 package servers

@@ -13,7 +13,8 @@
 //
 // # Writeback
 //
-// The times after which changes are saved follow from Linux's defaults: it writes a dirty page back within 35 s
+// Unsynced data is saved after 40 s on ext4, and after 65 s on xfs.
+// Those times follow from Linux's defaults: it writes a dirty page back within 35 s
 // (vm.dirty_expire_centisecs plus vm.dirty_writeback_centisecs), and then the next commit saves the file's size and blocks
 // (ext4's `commit`, fs.xfs.xfssyncd_centisecs). They run on while a process is paused or killed, and stop during a
 // disk_stall, or a sync_fail of all files. What a failed sync has lost is never written back. Time saves nothing with
@@ -30,4 +31,9 @@
 //     node's last step. So a busy program can lose an older store than on Linux.
 //   - A truncation that follows unsynced writes of its file, and a punched hole, are saved as data is.
 //   - `statfs` and /proc/mounts always say ext4.
+//
+// # Without a file system
+//
+// Scenarios, other configurations and plans before semantics 3 name no file system by default. Their names and modes are
+// saved as on ext4, but data and truncations only by the file's own sync, and nothing by time.
 package volume

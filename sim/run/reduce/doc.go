@@ -21,14 +21,14 @@
 //
 // # What a shrunk plan keeps
 //
-// Each item has a property of the failing run, and then what follows for the shrunk plan.
+// It stays within what the test could have generated:
 //
-//   - violates a property that must hold: has parameters with which it still must hold
-//   - is within the fault model: stays within it
-//   - is of a go test with a fault model: has no fault shorter than Faults.Least (by default 300ms), unless the test can
-//     generate one or the failing run has one
-//   - has faults that no model covers, as with Config.Script alone: may lack some of them; the others are unchanged
-//   - has an operation that the scenario's NeverChosen reports: keeps the clients' own code
+//   - If the violated property must hold, it still must with the shrunk parameters.
+//   - If the failing run is within the fault model, so is the shrunk plan.
+//   - In a go test with a fault model, no fault becomes shorter than Faults.Least (by default 300ms), unless the test can
+//     generate such a fault or the failing run has one.
+//   - Faults that no model covers, as with Config.Script alone, are removed or left unchanged.
+//   - If the scenario's NeverChosen reports an operation, the plan keeps the clients' own code.
 //
 // simctl fixed perturbs a plan within the same bounds, but also moves a script as a whole. If the original plan passes, and
 // a shrunk one outside these bounds fails, go test says so and does not fail.

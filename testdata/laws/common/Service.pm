@@ -49,7 +49,8 @@ sub call {
     my ($host, @request) = @_;
     socket my $socket, AF_INET, SOCK_STREAM, 0 or die "socket: $!";
     set_timeouts($socket);
-    connect $socket, sockaddr_in($PORT, inet_aton($host)) or die "connect: $!\n";
+    my $address = inet_aton($host) or die "connect: no such host\n";
+    connect $socket, sockaddr_in($PORT, $address) or die "connect: $!\n";
     syswrite $socket, "@request\n" or die "write: $!\n";
     return read_words($socket);
 }

@@ -2,6 +2,7 @@ package compose
 
 import (
 	_ "embed"
+	"maps"
 	"slices"
 	"strings"
 
@@ -21,7 +22,8 @@ func addTrustStore(s *project.Service, settings *container.Settings) {
 	const file = "/etc/ssl/certs/ca-certificates.crt"
 	covers := func(target string) bool { return strings.HasPrefix(file+"/", target+"/") }
 	isBound := slices.ContainsFunc(s.Binds, func(b project.Bind) bool { return covers(b.Target) })
-	if s.RunsOnHost() && s.Files[file] == "" && !isBound && !slices.ContainsFunc(s.Volumes, covers) {
+	others := slices.Concat(s.Volumes, s.Memory, slices.Collect(maps.Keys(s.Files)))
+	if s.RunsOnHost() && !isBound && !slices.ContainsFunc(others, covers) {
 		settings.AddFile(semantics.TrustStore, file, unusedRoot)
 	}
 }

@@ -111,7 +111,7 @@
 // # The files of a test
 //
 //   - A file can have at most 256 MiB. Its time is the start of the run, and its mode is 0644 or 0755.
-//   - Files outside those modules are missing, such as one beside go.work. So are named pipes, sockets and devices.
+//   - Files outside the test's modules are missing, such as one beside go.work. So are named pipes, sockets and devices.
 //   - A relative path leads into another module only if that is in the workspace, or replaced by a relative path.
 //   - A symbolic link that leaves its module appears as its target.
 //   - A replay needs the files that the test has used, and the same names in each folder that it has listed.
@@ -120,7 +120,7 @@
 //
 // The native tier is slower, and explores fewer schedules.
 //
-// So only these tests use it:
+// So only these tests use it; each item ends with when that is decided:
 //
 //   - all of a package that does not compile without cgo: before the build
 //   - those of a course lab that lead to a program main/NAME.go, by the string "NAME": before the build

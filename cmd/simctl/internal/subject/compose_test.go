@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"distsim/cmd/simctl/internal/compose/project"
+	"distsim/internal/semantics"
 )
 
 // pinnedProject has keys that c163ccf7 honours, and some that only later semantics do.
@@ -52,7 +53,7 @@ func TestAProjectKeepsTheDigestOfEarlierPlans(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got := partialDigest(p); got != released {
-		t.Errorf("the digest is %s, want %s; put new settings into project.Since3", got, released)
+	if got := digestsOf(p).under(semantics.Of(2)); got != released {
+		t.Errorf("the digest is %s, want %s; put new settings into project.Since4", got, released)
 	}
 }

@@ -80,6 +80,14 @@ func (p *packet) NewData() []byte {
 	return shown(p.data, p.blanked)
 }
 
+// Unmasked is the real data if NewData hides secrets, and otherwise nil.
+func (p *packet) Unmasked() []byte {
+	if p.blanked == nil {
+		return nil
+	}
+	return p.data
+}
+
 // Size includes the headers that the payload would have on Ethernet.
 func (p *packet) Size() int {
 	const header, payload = 40, 1460

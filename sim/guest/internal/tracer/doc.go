@@ -114,4 +114,10 @@
 //
 // Even with a fixed `cpuid`, `xgetbv` and approximations such as `rsqrtps` stay real. So does `rdrand` in generated code,
 // and in a function that cannot be located or decoded.
+//
+// # The processor
+//
+// Libraries choose their code by the processor. If /proc/cpuinfo lists cpuid_fault, `xsavec`, `aes` and the features of
+// x86-64-v3, programs see one fixed processor with just those features. Otherwise they see the real one. Either way the
+// plan records the real one, and a replay with another trace hash names it if it differs.
 package tracer

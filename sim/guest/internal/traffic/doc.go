@@ -19,8 +19,8 @@
 //   - Redis: `SET k c1.3 NX PX 100`; OK, "c1.3", (nil)
 //   - Redis Cluster, between its nodes: `[cluster bus FAILOVER_AUTH_REQUEST in epoch 7]`; `[cluster bus PONG]`
 //   - MongoDB: `{find: "orders", filter: {n: 5}, $db: "shop"}`; `{n: 1, ok: 1}`
-//   - TLS: TLS; TLS
-//   - any other, and UDP: lines of text; or `0x8104 "c1.3"`, and over 32 bytes only the printable parts; the same
+//   - TLS: only the word TLS
+//   - any other, and UDP: lines of text; or `0x8104 "c1.3"`, and over 32 bytes only the printable parts
 //
 // A packet with only housekeeping is in brackets, as in `[HTTP/2 PING]`, and a leading `…` continues an HTTP message. Short
 // values are exact: `⏎`, `␍`, `⇥` and `␣` stand for a line feed, a carriage return, a tab and each of several blanks, and

@@ -18,7 +18,10 @@ var (
 		`|(^|[^A-Z])(KEYS?|PASS|PWD?|PAT|SALT|DSN)([^A-Z]|$)|(^|[^A-Z])(AUTH|AUTHORIZATION|COOKIE)$`)
 
 	// settingName is that of a variable which is only about a credential.
-	settingName = lazyregexp.New(`(?i)[^A-Z](FILE|PATH|DIR|NAME|PREFIX|TYPE|TTL|TIMEOUT|LENGTH|ENABLED|COUNT|RATE|SIZE)$|^M(AX|IN)_`)
+	settingName = lazyregexp.New(`(?i)[^A-Z](FILE|PATH|DIR|NAME|PREFIX|TYPE|TTL|TIMEOUT|LENGTH|ENABLED|COUNT|RATE|SIZE)$`)
+
+	// numericLimit is a variable such as MAX_TOKENS=5.
+	numericLimit = lazyregexp.New(`(?i)^M(AX|IN)_\w+=\d{1,9}$`)
 
 	// embedded finds the password in a URL, a connection string, JSON, a header or a flag.
 	embedded = lazyregexp.New(`://[^/:@\s]*:([^/\s]+)@|(?i:password|pwd|secret|token|api[_-]?key)(?:\s*=|"\s*:)\s*["']?([^\s;&"']+)` +
@@ -30,7 +33,7 @@ var (
 
 // credentialsIn returns the value of a variable whose name marks it as a credential, and the passwords within any value.
 func credentialsIn(name, value string) (found []string) {
-	if value != "" && credentialName.MatchString(name) && !settingName.MatchString(name) {
+	if value != "" && credentialName.MatchString(name) && !settingName.MatchString(name) && !numericLimit.MatchString(name+"="+value) {
 		found = append(found, value)
 	}
 	for _, m := range embedded.FindAllStringSubmatch(value, mostSecretLines) {

@@ -43,7 +43,7 @@
 // # Rust and C
 //
 // Run `cargo build` and name the executable in target/debug, or link a C or C++ program dynamically with glibc. Your `cc`
-// (or CC) compiles the library once.
+// (or CC) compiles the preloaded library once.
 //
 //   - Replaced: clocks and sleep; `getrandom`, /dev/urandom and std::random_device; process and thread ids; the number of
 //     processors, which is 2; threads, futexes, and glibc's mutexes, read-write locks, condition variables and semaphores;
