@@ -36,9 +36,10 @@
 //
 // # Unknown outcomes in a Porcupine model
 //
-// Step gets nil as the output of such an operation or, in the second form, a value that the caller passes.
+// For an operation of unknown outcome, Step gets nil as the output, and must return true and the state after it.
+// If the caller passes another output, Step may also return false if the operation would not change the state.
 //
-// The second form fits an unchanged model whose writes ignore their output, or whose output has a field such as `unknown`.
+// Such an output fits an unchanged model whose writes ignore their output, or whose output has a field such as `unknown`.
 // A compare-and-swap or a counter needs a case for unknown outcomes. If Step is seen to break its rule, you get an error
 // instead of a violation. A rejected write can look like a rejected read, so a violation ends with a warning if Step has
 // rejected any unknown outcome in its partition. The checker also tries the history's most frequent outputs first, but a

@@ -9,9 +9,9 @@
 //
 // # What passes
 //
-// The checker follows Maelstrom in these points:
+// The checker is lenient in these points:
 //
-//   - A listing may be stale or leave a key out, since Maelstrom's documentation lets a consumer start lower. A server that
+//   - A listing of committed offsets may be stale or leave a key out, since Maelstrom's documentation lets a consumer start lower. A server that
 //     forgets commits passes.
 //   - Polls without offsets are assumed to start at the beginning of a log, or where some recorded poll ended.
 //   - Sends of different processes are not compared in real time.

@@ -52,7 +52,7 @@
 //
 // # IPv6
 //
-// It depends on the node:
+// IPv6 works only within a node. Its support depends on the node:
 //
 //   - with Program.IPv6 or an image, a Compose service, or a test under simctl stress: as on Linux: a listener at :7000 is
 //     dual-stack, and `lo` lists ::1

@@ -20,9 +20,7 @@
 //
 // # PostgreSQL
 //
-// About its setup:
-//
-//   - PostgreSQL runs `initdb` and the schema once, and later runs start from that cached disk. It has small buffers, no
-//     JIT and no Unix socket, and allows prepared transactions. Its lock file is replaced at every boot, since it refuses
-//     to start with one that a power loss has left empty.
+// PostgreSQL runs `initdb` and the schema once, and later runs start from that cached disk. It has small buffers, no
+// JIT and no Unix socket, and allows prepared transactions. Its lock file is replaced at every boot, since it refuses
+// to start with one that a power loss has left empty.
 package servers

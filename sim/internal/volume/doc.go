@@ -34,6 +34,6 @@
 //
 // # Without a file system
 //
-// Scenarios, other configurations and plans before semantics 3 name no file system by default. Their names and modes are
+// Scenarios, tests without simtest.Standard and plans before semantics 3 name no file system by default. Their names and modes are
 // saved as on ext4, but data and truncations only by the file's own sync, and nothing by time.
 package volume

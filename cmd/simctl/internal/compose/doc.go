@@ -10,15 +10,17 @@
 //
 // # Workloads of Antithesis
 //
+// A workload is a service that has the commands of a test template.
+//
 //   - One disk. All commands of a workload run on its node, in its working_dir, and share its files and background
 //     processes.
 //   - Faults pause a workload, and crash it with crash_clients. That kills its commands, which do not run again, but keeps
 //     all its files. The run goes on with the next commands.
-//   - **Its own `command`** runs too, and again after a crash. If it has one, the test commands wait until any service
+//   - A workload's own `command` runs too, and again after a crash. If it has one, the test commands wait until any service
 //     signals setup_complete or that command exits; after a minute they begin with a warning.
 //   - Several workloads can have commands of the same template. Each command runs in the service that mounts it.
 //   - Other clients run beside the drivers. An audit runs before the last command, which may destroy data.
-//   - **With x-sim.check** the commands record operations, and are none themselves. Those of the last command count as an
+//   - With x-sim.check the commands record operations, and are not operations themselves. Those of the last command count as an
 //     audit's, so it must itself wait for late effects. Each start has its own $SIM_NODE, such as c1.1.7. Concurrent
 //     commands need different values of `process`; the recorders see to that.
 package compose

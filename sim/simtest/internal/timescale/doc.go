@@ -18,7 +18,7 @@
 //     them
 //   - `age`: for how long the servers run before the clients and faults begin, such as 1m5s. A plan that lists faults needs
 //     a `start` that includes it; there it only informs reports and shrinking. Without it: no such time
-//   - `episodes`: the run has episodes, and their load begins so long before their faults. Faults that are further apart
+//   - `episodes`: how long the load of each episode runs before its fault. Faults that are further apart
 //     belong to different ones. If the service recovers later than the next is due, all later faults move. A fault with
 //     `request` is an episode of its own: the probe runs until it has struck, and if it is due at once, no checks precede
 //     it. Without it: no episodes
