@@ -179,7 +179,7 @@ func TestComposePlansCarryTheirProject(t *testing.T) {
 		"{files: ../compose.yaml}":                        "hand.yaml:5:",
 		"{files: " + other.dir + "/compose.yaml}":         "is not below the project's folder",
 		"{files: link.yaml}":                              "link.yaml",
-		"{format: 2}":                                     "this simctl reads 1",
+		"{format: 3}":                                     "this simctl reads 1 and 2",
 		"{env.NOTE: 5%}":                                  "%25",
 		"{files: bind.yaml, env.FROM: " + other.dir + "}": "outside the project",
 	} {
