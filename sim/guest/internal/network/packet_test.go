@@ -39,7 +39,7 @@ func TestCorruptAltersACopy(t *testing.T) {
 }
 
 func TestCorruptedPacketShowsNoPassword(t *testing.T) {
-	c, data := &conn{id: 1, decoder: new(decoder)}, []byte("*2\r\n$4\r\nAUTH\r\n$7\r\nhunter2\r\n")
+	c, data := &conn{id: 1, stack: new(Stack), decoder: new(decoder)}, []byte("*2\r\n$4\r\nAUTH\r\n$7\r\nhunter2\r\n")
 	p := &packet{data: data, aside: asideOf(new(c.decode(data)))}
 	if got, want := p.Corrupt(0).(*packet).Title(), "(corrupted) [AUTH …]"; got != want {
 		t.Errorf("got %s, want %s", got, want)
