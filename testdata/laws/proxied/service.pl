@@ -47,6 +47,8 @@ if ($ARGV[0] eq 'app') {
         $address = gethostbyname 'app' unless $address && $bug{'resolves-once'};
         return ask($address, 80, $_[0]);
     });
+} elsif (!-s '/etc/ssl/certs/ca-certificates.crt') {
+    die "the probe has no trust store\n";
 } elsif (ask(pack('C4', 127, 0, 0, 1), 8080, $request) ne "ok\n") {
     print "no answer\n";
     exit 1;
