@@ -215,7 +215,16 @@ func (t *Test) serverCell(id sim.NodeID, column Column) (c Cell, has bool) {
 	if column == Outage || column == LongOutage {
 		c.Work += t.restart(id)
 	}
+	if column == Outage {
+		return c, isBackend || t.isReplica(id)
+	}
 	return c, isBackend && (column != LongOutage || c.Length > OutageLength)
+}
+
+// isReplica reports whether another server sends the same requests. Such a server may hold a lease, a lock or a place in
+// an election, which its peers take over only if it stays away.
+func (t *Test) isReplica(id sim.NodeID) bool {
+	return slices.ContainsFunc(t.Baseline.Sites, func(s sites.Site) bool { return len(s.From) > 1 && slices.Contains(s.From, id) })
 }
 
 // outageAroundBoot is shorter for a server that is expensive to boot, since that may exit and restart until the outage ends.

@@ -75,6 +75,23 @@ func TestAProtectedBackEndIsNeverDown(t *testing.T) {
 	}
 }
 
+func TestEachReplicaOfACallerHasAnOutage(t *testing.T) {
+	test := shop(1, 1_000_000)
+	b, second := test.Baseline, sim.Server(3)
+	b.Servers = append(b.Servers, second)
+	b.Names[second] = "web-2"
+	b.Sites[0].From = append(b.Sites[0].From, second)
+	var rows []string
+	for _, e := range Build(test).Report().Cells {
+		if e.Column == Outage {
+			rows = append(rows, e.Row)
+		}
+	}
+	if want := []string{"db", "web", "web-2"}; !slices.Equal(rows, want) {
+		t.Errorf("%v have an outage, want %v", rows, want)
+	}
+}
+
 func TestTheCostOfTheRestFollowsTheMachine(t *testing.T) {
 	for slowdown, want := range map[float64]string{0: "about 10s", 2: "about 20s"} {
 		r := Report{Cells: []Entry{{Result: Left, CostNS: int64(10 * time.Second)}}, Slowdown: slowdown}
