@@ -134,6 +134,13 @@ func TestLongTestIsNoFailure(t *testing.T) {
 	}
 }
 
+func TestATimeoutHidesNoLaterFailure(t *testing.T) {
+	got := sweepFeatures(t, "LogsAfterALongSleep", 8).Tests[0]
+	if got.Result != Fail || !strings.Contains(got.Reason, "fails with --timeout 10m0s too (panic: ") {
+		t.Errorf("got %+v, want the panic that follows with a longer timeout", got)
+	}
+}
+
 func TestUnusedLines(t *testing.T) {
 	stalls := Stalls{Lines: []string{"features_test.go:1"}}
 	if o := must(must(features())(t).Run(stalls.Attempt(Test{Name: "TestPassMain"}, 1)))(t); !strings.Contains(o.Unused, "delayed at features_test.go:1;") {

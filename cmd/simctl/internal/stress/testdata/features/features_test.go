@@ -255,3 +255,11 @@ func TestCalendar(t *testing.T) {
 		t.Fatal(time.Now(), err)
 	}
 }
+
+func TestLogsAfterALongSleep(t *testing.T) {
+	time.Sleep(2 * time.Minute)
+	go func() {
+		time.Sleep(time.Millisecond)
+		t.Error("too late")
+	}()
+}
