@@ -72,6 +72,10 @@ func TestVariablesAreInThePlan(t *testing.T) {
 	f.write("app/hidden.py", "import os, runpy\nos.environ['QU' 'IRK'] = os.environ.get('MO' 'DE', '')\nrunpy.run_path('app/server.py')\n")
 	f.expect("MODE=hello "+oneEcho+"--bin app/hidden.py", 1, "echoed")
 	f.expect("replay failures/echo-hidden-1.yaml", 1, "MISMATCH", "--env NAME")
+	for prefix, flag := range map[string]string{"": " --env MODE", "MODE=hello ": ""} { // the shell has the same value
+		f.write("app/run.sh", prefix+"python3 app/hidden.py\n")
+		f.expect("MODE=hello "+oneEcho+"--bin app/run.sh"+flag, 1, "MODE=hello python3")
+	}
 	f.expect(oneEcho+"--bin app/server.py --env NOT_SET", 2, "not set")
 }
 

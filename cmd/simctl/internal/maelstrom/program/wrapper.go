@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -97,7 +98,18 @@ func unwrap(s Spec, text string, args []string) (Spec, []string, error) {
 		}
 		return s, nil, err
 	}
-	return started(parts[0], parts[2:2+n], parts[2+n:len(parts)-1])
+	return started(parts[0], parts[2:2+n], parts[2+n:len(parts)-1], func(entry string) bool {
+		return slices.Contains(s.Env, entry) || assigns(text, entry)
+	})
+}
+
+// assigns reports whether a script sets the variable of an entry, and a plan may store it without being asked to.
+func assigns(script, entry string) bool {
+	name := nameOf(entry)
+	if ambient.MatchString(name) || loadsCode(entry) {
+		return false
+	}
+	return regexp.MustCompile(`\b` + regexp.QuoteMeta(name) + `=`).MatchString(script)
 }
 
 // endWithExec puts exec before the last command of a script.
@@ -120,7 +132,8 @@ func endWithExec(text string) (string, error) {
 }
 
 // started is the Spec and the arguments of a command that a shell would start in a folder, with an environment.
-func started(dir string, words, env []string) (s Spec, args []string, err error) {
+// The Spec has the chosen entries of that environment even if this process has the same values.
+func started(dir string, words, env []string, chosen func(entry string) bool) (s Spec, args []string, err error) {
 	for len(words) > 1 && (filepath.Base(words[0]) == "env" || assignment.MatchString(words[0])) {
 		if assignment.MatchString(words[0]) {
 			env = apply(env, words[:1])
@@ -133,7 +146,8 @@ func started(dir string, words, env []string) (s Spec, args []string, err error)
 		}
 		return relative(filepath.Join(dir, path))
 	}
-	if s.Env = changes(os.Environ(), env); in(".") != "." {
+	s.Env = changes(os.Environ(), env, chosen)
+	if in(".") != "." {
 		s.Dir = in(".")
 	}
 	command := words[0]
@@ -180,14 +194,15 @@ func lookPath(name string, env []string) string {
 }
 
 // changes lead from one environment to another, but for the variables that a shell keeps for itself.
-func changes(from, to []string) (all []string) {
+// They also have the chosen entries that both share.
+func changes(from, to []string, chosen func(entry string) bool) (all []string) {
 	for _, entry := range from {
 		if !slices.ContainsFunc(to, func(e string) bool { return nameOf(e) == nameOf(entry) }) && assignment.MatchString(entry) {
 			all = append(all, nameOf(entry))
 		}
 	}
 	for _, entry := range to {
-		if !slices.Contains(from, entry) && variable.MatchString(entry) {
+		if variable.MatchString(entry) && (!slices.Contains(from, entry) || chosen(entry)) {
 			all = append(all, entry)
 		}
 	}
