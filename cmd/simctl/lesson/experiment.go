@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"distsim/checker/story"
+	"distsim/cmd/simctl/internal/moves"
 	"distsim/cmd/simctl/whatif"
 	"distsim/scenarios"
 	"distsim/sim/run"
@@ -50,14 +51,14 @@ type experiment struct {
 // changed is the first run with changes, which commas separate.
 func (s *Session) changed(changes string) (e experiment, err error) {
 	e.Branch, e.about = s.first, s.about
-	for change := range strings.SplitSeq(changes, ",") {
+	for _, change := range splitChanges(changes) {
 		switch word, rest, _ := strings.Cut(strings.TrimSpace(change), " "); word {
 		case "over":
 			e.seeds, err = readSeeds(rest)
 		case "about":
 			e.about, e.named = rest, true
 		default:
-			e.fixedFaults = word == "fault" || word == "without" || e.fixedFaults && word != "scenario"
+			e.fixedFaults = editsFaults(word) || e.fixedFaults && word != "scenario"
 			e.Branch, err = e.With(change)
 		}
 		if err != nil {
@@ -68,6 +69,23 @@ func (s *Session) changed(changes string) (e experiment, err error) {
 		return e, fmt.Errorf("%d seeds starting at %d exceed the largest seed", e.seeds, s.lesson.Seed)
 	}
 	return e, nil
+}
+
+// splitChanges splits at commas, except at those within a move, as in "crash n1,n2 at 2s".
+func splitChanges(text string) (changes []string) {
+	for piece := range strings.SplitSeq(text, ",") {
+		if last := len(changes) - 1; last >= 0 && moves.IsUnfinished(changes[last]) {
+			changes[last] += "," + piece
+		} else {
+			changes = append(changes, piece)
+		}
+	}
+	return changes
+}
+
+// editsFaults reports whether a change with this verb decides the faults of the run.
+func editsFaults(verb string) bool {
+	return moves.Is(verb) || slices.Contains([]string{"fault", "without", "quiet", "against"}, verb)
 }
 
 // single is changed for one run; without changes it is the first.

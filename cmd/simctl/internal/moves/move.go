@@ -47,6 +47,12 @@ func Is(text string) bool {
 	return usage[verb] != ""
 }
 
+// IsUnfinished reports whether a text begins a move, and lacks the time that ends one.
+func IsUnfinished(text string) bool {
+	words := strings.Fields(text)
+	return len(words) > 1 && Is(words[0]) && words[len(words)-2] != "at"
+}
+
 // Parse reads a move.
 func Parse(text string) (Move, error) {
 	if !Is(text) {
