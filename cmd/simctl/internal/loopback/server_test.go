@@ -108,6 +108,17 @@ func TestWorkerIsReusedUntilItCrashes(t *testing.T) {
 	}
 }
 
+func TestWorkerThatMayHaveAHangingRunIsNotReused(t *testing.T) {
+	workers := NewWorkers(workerCommand)
+	workers.hang = 0
+	defer workers.Close()
+	for range 2 {
+		if got := post(workers, "{}"); got != `{"value":1}`+"\n" {
+			t.Errorf("got %q, want the first answer of a new process", got)
+		}
+	}
+}
+
 func TestDisconnectKillsTheWorker(t *testing.T) {
 	started := make(chan *child.Cmd, 2)
 	h := newHandler(t, func() *child.Cmd {

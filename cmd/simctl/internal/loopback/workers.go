@@ -9,8 +9,10 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"time"
 
 	"distsim/internal/child"
+	"distsim/sim/run"
 )
 
 const (
@@ -23,11 +25,14 @@ type Workers struct {
 	command func() *child.Cmd
 	busy    chan struct{}
 	idle    chan *worker
+
+	// A request that takes this long may have abandoned a run that hangs, and that keeps a processor busy. Its process is not kept.
+	hang time.Duration
 }
 
 // NewWorkers takes the command of a process that calls Work on its standard input and output.
 func NewWorkers(command func() *child.Cmd) *Workers {
-	return &Workers{command: command, busy: make(chan struct{}, maxWorkers), idle: make(chan *worker, 1)}
+	return &Workers{command: command, busy: make(chan struct{}, maxWorkers), idle: make(chan *worker, 1), hang: run.DefaultHang}
 }
 
 // Close ends the idle process. Busy ones end with their requests.
@@ -81,9 +86,14 @@ func (p *Workers) ask(ctx context.Context, request []byte, onProgress func([]byt
 		}
 	}
 	spare := context.AfterFunc(ctx, func() { _ = w.cmd.Kill() })
+	began := time.Now()
 	answer, err = w.ask(request, onProgress)
 	if spared := spare(); !spared || err != nil {
 		return nil, fmt.Errorf("its process has ended (%v); see the terminal of 'simctl serve'", w.stop())
+	}
+	if time.Since(began) >= p.hang {
+		_ = w.stop()
+		return answer, nil
 	}
 	select {
 	case p.idle <- w:
