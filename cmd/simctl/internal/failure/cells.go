@@ -1,12 +1,8 @@
 package failure
 
 import (
-	"crypto/sha256"
-	"fmt"
-	"path/filepath"
 	"slices"
 
-	"distsim/cmd/simctl/internal/files"
 	"distsim/faults/planfile"
 	"distsim/internal/matrix"
 	"distsim/scenarios"
@@ -47,11 +43,11 @@ func (f *Finds) saveFurther(x *scenarios.Failure) error {
 		if err != nil {
 			return err
 		}
-		name := fmt.Sprintf("%s-%d-cause-%.3x.yaml", f.Subject.Name, x.Seed, sha256.Sum256([]byte(further.NarrowCause)))
-		if err := files.WriteInto(f.Dir, name, text); err != nil {
+		file, err := f.storeExtra(x.Seed, "cause", further.NarrowCause, text)
+		if err != nil {
 			return err
 		}
-		further.Artifact = filepath.Join(f.Dir, name)
+		further.Artifact = file
 	}
 	return nil
 }

@@ -3,9 +3,7 @@ package failure
 import (
 	"cmp"
 	"context"
-	"crypto/sha256"
 	"errors"
-	"fmt"
 	"maps"
 	"path/filepath"
 	"sync"
@@ -80,11 +78,11 @@ func (f *Finds) saveWarning(x *run.Tolerated) error {
 	if err != nil {
 		return err
 	}
-	name := fmt.Sprintf("%s-%d-warning-%.3x.yaml", f.Subject.Name, x.Seed, sha256.Sum256([]byte(x.Cause)))
-	if err := files.WriteInto(f.Dir, name, text); err != nil {
+	file, err := f.storeExtra(x.Seed, "warning", x.Cause, text)
+	if err != nil {
 		return err
 	}
-	x.File = filepath.Join(f.Dir, name)
+	x.File = file
 	x.Replay = f.Subject.Env.Replay(x.File)
 	return nil
 }

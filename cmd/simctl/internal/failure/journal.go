@@ -18,6 +18,7 @@ import (
 	"distsim/cmd/internal/guestbuild"
 	"distsim/cmd/simctl/internal/files"
 	"distsim/cmd/simctl/internal/subject"
+	"distsim/internal/hunt"
 	"distsim/internal/lazyregexp"
 	"distsim/scenarios"
 	"distsim/sim/input/escape"
@@ -203,13 +204,22 @@ func (j *journal) save(state scenarios.HuntState) {
 	}
 }
 
+// covered names the seeds that have run.
+func (j *journal) covered() string {
+	shard := j.finds.Hunt.Simctl.Shard
+	if shard.Step() > 1 {
+		return hunt.ShardRuns{{Shard: shard, From: j.from, Ran: j.last.Ran}}.Seeds()
+	}
+	return fmt.Sprintf("%d-%d", j.from, j.from+j.last.Ran-1)
+}
+
 // write replaces the file. A hunt goes on without it, and says so once.
 func (j *journal) write() {
 	if j.last.Ran == 0 {
 		return
 	}
 	digests := j.finds.written()
-	file := journalFile{Version: journalVersion, Hunt: j.hunt, Build: j.build, Covered: fmt.Sprintf("%d-%d", j.from, j.from+j.last.Ran-1),
+	file := journalFile{Version: journalVersion, Hunt: j.hunt, Build: j.build, Covered: j.covered(),
 		MadeDir: j.made > 0, Parents: max(0, j.made-1), Plans: slices.Sorted(maps.Keys(digests)), Digests: digests, State: j.last}
 	data, err := json.Marshal(&file)
 	if data = append(data, '\n'); err == nil {

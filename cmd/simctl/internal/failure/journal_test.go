@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"distsim/cmd/simctl/internal/files"
+	"distsim/internal/hunt"
+	"distsim/scenarios"
 )
 
 func TestAFinishedJournalRemovesOnlyTheFoldersThatItMade(t *testing.T) {
@@ -18,5 +20,15 @@ func TestAFinishedJournalRemovesOnlyTheFoldersThatItMade(t *testing.T) {
 	j.close(false)
 	if left, err := os.ReadDir(root); err != nil || len(left) > 0 {
 		t.Errorf("got %v, %v; want an empty folder", left, err)
+	}
+}
+
+func TestTheJournalOfAShardNamesItsSeeds(t *testing.T) {
+	for shard, want := range map[hunt.Shard]string{{}: "2-4", {Index: 2, Count: 4}: "2, 6, 10"} {
+		j := &journal{from: 2, finds: &Finds{Hunt: &scenarios.Hunt{}}, last: scenarios.HuntState{Ran: 3}}
+		j.finds.Hunt.Simctl.Shard = shard
+		if got := j.covered(); got != want {
+			t.Errorf("shard %q has covered %s, want %s", shard, got, want)
+		}
 	}
 }

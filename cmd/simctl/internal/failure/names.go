@@ -51,6 +51,24 @@ func (f *Finds) store(seed uint64, plan []byte) (file string, err error) {
 	}
 }
 
+// storeExtra is store for the plan of a further cause or of a warning. Its name ends with its kind and a hash of the cause.
+func (f *Finds) storeExtra(seed uint64, kind, cause string, plan []byte) (file string, err error) {
+	for n := 1; ; n++ {
+		name := fmt.Sprintf("%s-%d-%s-%.3x.yaml", numbered(f.Subject.Name, n), seed, kind, sha256.Sum256([]byte(cause)))
+		file = filepath.Join(f.Dir, name)
+		if bytes.Equal(withoutDigests(contentOf(file)), withoutDigests(plan)) {
+			return file, files.WriteInto(f.Dir, name, plan)
+		}
+		if hasContent(file) {
+			continue
+		}
+		err = files.CreateIn(f.Dir, name, plan)
+		if !errors.Is(err, fs.ErrExist) {
+			return file, err
+		}
+	}
+}
+
 // storeReport writes the report of a plan as NAME.html, or under a numbered name if another run has taken that since the
 // plan was stored. It returns the name without the extension.
 func storeReport(dir, name string, plan, report []byte) (string, error) {
