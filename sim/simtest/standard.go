@@ -152,7 +152,7 @@ func (c Config) Protect(servers ...sim.NodeID) Config {
 // WithClockFaults returns the Config with server clocks that run fast or slow by up to driftPPM parts
 // per million, and wall clocks that are up to offset ahead or behind, on top of what they have drifted.
 // Zero leaves that fault off. The bounds hold for each clock: two clocks can differ by twice as much.
-// The clocks of clients stay exact, so prefer [Config.WithClockSkew].
+// The clocks of clients stay exact, and the test warns if a client uses its clock. So prefer [Config.WithClockSkew].
 func (c Config) WithClockFaults(driftPPM int64, offset time.Duration) Config {
 	c = c.Without("clock_drift", "clock_offset")
 	c.Faults.DriftPPM, c.Faults.Offset = driftPPM, offset

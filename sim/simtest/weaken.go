@@ -81,7 +81,7 @@ func (c Config) weakened(build func(w *sim.World), own []Weakening) (*weaken.Tes
 		return nil, err
 	}
 	test := &weaken.Test{System: system, Params: params, Weakenings: weaken.World(system), Workers: 1,
-		Options: run.Options{Records: c.Records, FreezeCheck: c.FreezeCheck, Budget: c.Budget}}
+		Options: run.Options{Records: c.Records, FreezeCheck: c.FreezeCheck, Budget: c.Budget, Hang: c.Hang}}
 	if c.Parallel {
 		test.Workers = runtime.GOMAXPROCS(0)
 	}

@@ -89,6 +89,15 @@ func TestWeakeningsOfDefinition(t *testing.T) {
 	}
 }
 
+func TestWeakenedRunsHaveTheLimitOfHangs(t *testing.T) {
+	cfg, build := pingers(false)
+	cfg.Hang = -1
+	test, err := cfg.weakened(build, nil)
+	if err != nil || test.Options.Hang != cfg.Hang {
+		t.Errorf("got %+v and the error %v, want runs without a limit", test, err)
+	}
+}
+
 // listing is a definition with a weakening.
 type listing struct{ system *run.System }
 
