@@ -89,6 +89,24 @@ x-sim: {date: 2030-01-01}
 	}
 }
 
+// Such a plan has the hash of a trace with the secret. As a regression test it runs masked, which is no sign of nondeterminism.
+func TestAnEarlierSavedPlanIsNotComparedByItsHash(t *testing.T) {
+	in := withCompose(t, `services:
+  web: {command: perl echo.pl}
+  app: {command: sh app.sh, secrets: [key], x-sim: {role: client}}
+secrets: {key: {file: key.txt}}
+`)
+	in.write("key.txt", "hushfile\n")
+	in.write("app.sh", `cat /run/secrets/key; [ $(date +%Y) != 2040 ]`)
+	in.write("plan.yaml", "version: 1\nscenario: compose\nseed: 1\nsemantics: 3\ndate: 2040-01-01\nfaults: []\n")
+	in.says(1, "run plan.yaml --out recorded.yaml", "hushfile")
+	in.write("testdata/sim/compose/expiry.yaml", in.read("recorded.yaml"))
+	out := in.says(1, "test", "<key>")
+	if strings.Contains(out, "the plan expects") {
+		t.Errorf("the hashes are compared:\n%s", out)
+	}
+}
+
 func TestAFaultSelectsATextThatIsMasked(t *testing.T) {
 	in := withCompose(t, `services:
   web: {command: perl echo.pl, ports: ["8080:80"]}

@@ -3,6 +3,7 @@ package cli_test
 import (
 	"encoding/json"
 	"fmt"
+	"os"
 	"regexp"
 	"slices"
 	"strings"
@@ -68,10 +69,29 @@ func cellsAndCauses(t *testing.T, text string) (all []string) {
 	return all
 }
 
+// interruptAndResume sends Ctrl-C after the failure of seed 1, which ends the next seed between two cells. It returns the
+// report of --resume, which must run that seed again.
+func interruptAndResume(t *testing.T, in *invocation, command ...string) string {
+	t.Helper()
+	u := startCommand(t, in.command(command...))
+	for line := u.first; !strings.Contains(line, "seed 1 fails"); {
+		line = u.line()
+	}
+	u.signal(os.Interrupt)
+	if stopped := u.wait(); stopped.code != 130 {
+		t.Errorf("after Ctrl-C: exit %d, want 130:\n%s", stopped.code, stopped.stdout)
+	}
+	resumed := in.run(append(command, "--resume")...)
+	if strings.Contains(resumed.stderr, "no journal") {
+		t.Errorf("the command starts over:\n%s", resumed.stderr)
+	}
+	return resumed.stdout
+}
+
 func TestTwoShardsGiveTheCellsAndCausesOfOneCommand(t *testing.T) {
 	in := inRelayProject(t).with("BUG=1")
 	whole := in.run("test", "--shard", "1/1", "--keep-going", "--json")
-	in.write("1.json", in.run("test", "--shard", "1/2", "--keep-going", "--json", "--html", "pages").stdout)
+	in.write("1.json", interruptAndResume(t, in, "test", "--shard", "1/2", "-j", "1", "--keep-going", "--json", "--html", "pages"))
 	in.write("2.json", "\ufeff"+in.run("test", "--shard", "2/2", "--keep-going", "--json").stdout)
 	merged := in.run("merge", "2.json", "1.json", "--json", "--html", "pages")
 	if got, want := cellsAndCauses(t, merged.stdout), cellsAndCauses(t, whole.stdout); !slices.Equal(got, want) || merged.code != 1 || whole.code != 1 {

@@ -4,6 +4,7 @@ package compose
 
 import (
 	"fmt"
+	"os/exec"
 	"strings"
 	"testing"
 	"time"
@@ -89,6 +90,49 @@ async function main() {
 main()`})
 	if got, want := printedBy(t, p)(semantics.Current), "2 true 10.0.0.2\nENODATA ENOTFOUND web-1\n"; got != want {
 		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestGoAndJavaAskTheNameServer(t *testing.T) {
+	for _, c := range []struct{ file, build, command, source string }{
+		{"user.go", "env CGO_ENABLED=0 go build user.go", "./user", `package main
+
+import (
+	"fmt"
+	"net"
+)
+
+func main() {
+	found, _ := net.LookupHost("web")
+	_, err := net.LookupHost("other")
+	fmt.Println(len(found), err.(*net.DNSError).IsNotFound)
+}`},
+		{"User.java", "javac -J-XX:TieredStopAtLevel=1 -XDstringConcat=inline User.java", "java -cp . User", `import java.net.*;
+
+class User {
+  public static void main(String[] arguments) throws Exception {
+    int found = InetAddress.getAllByName("web").length;
+    try {
+      InetAddress.getByName("other");
+    } catch (UnknownHostException e) {
+      System.out.println(found + " true");
+    }
+  }
+}`},
+	} {
+		t.Run(c.file, func(t *testing.T) {
+			services := "  web: {command: sleep infinity, scale: 2}\n  user: {command: " + c.command + ", x-sim: {role: client}}"
+			p := loaded(t, services, map[string]string{c.file: c.source})
+			build := exec.Command("sh", "-c", c.build)
+			build.Dir = p.Dir
+			out, err := build.CombinedOutput()
+			if err != nil {
+				t.Fatalf("%s: %v\n%s", c.build, err, out)
+			}
+			if got, want := printedBy(t, p)(semantics.Current), "2 true\n"; got != want {
+				t.Errorf("got %q, want %q", got, want)
+			}
+		})
 	}
 }
 
