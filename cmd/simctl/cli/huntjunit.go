@@ -5,6 +5,7 @@ package cli
 import (
 	"cmp"
 	"io"
+	"slices"
 	"strings"
 	"time"
 
@@ -28,7 +29,7 @@ func (a *app) writeJUnit(s *subject.Subject, rep *scenarios.HuntReport, v verdic
 	}
 	suite := gotest.Result{Name: s.Label, Action: whole.Action, Elapsed: whole.Elapsed, Tests: []gotest.Result{whole}}
 	addCause := func(name string, x *scenarios.Failure) {
-		suite.Tests = append(suite.Tests, gotest.Result{Name: printable(name), Action: gotest.Fail, Message: "seed " + failureLine(*x),
+		suite.Tests = append(suite.Tests, gotest.Result{Name: caseName(suite.Tests, name, x), Action: gotest.Fail, Message: "seed " + failureLine(*x),
 			Output: escape.Text(t.summaries[x] + strings.Join(a.nextSteps(rep, x), "\n"))})
 	}
 	for _, c := range rep.Causes {
@@ -45,4 +46,13 @@ func (a *app) writeJUnit(s *subject.Subject, rep *scenarios.HuntReport, v verdic
 		return in("--junit", err)
 	}
 	return nil
+}
+
+// caseName is the broad name of a cause, or its narrow name if an earlier test case has the broad one.
+func caseName(earlier []gotest.Result, broad string, x *scenarios.Failure) string {
+	name := printable(broad)
+	if slices.ContainsFunc(earlier, func(r gotest.Result) bool { return r.Name == name }) {
+		return printable(x.Names().Narrow)
+	}
+	return name
 }

@@ -60,10 +60,12 @@ func (v *Version) Run(ctx context.Context, plan faults.Plan, hasGuests bool) (*p
 	if err := v.build(ctx); err != nil {
 		return nil, err
 	}
-	if v.test != nil {
-		return runPatiently(v.test, plan)
-	}
-	if hasGuests {
+	switch {
+	case v.test != nil && hasGuests:
+		return runPatiently(ctx, v.test, plan, guestPatience)
+	case v.test != nil:
+		return runPatiently(context.WithoutCancel(ctx), v.test, plan, usualPatience)
+	case hasGuests:
 		return v.exported(ctx, plan, guestPatience)
 	}
 	return v.exported(context.WithoutCancel(ctx), plan, usualPatience)
@@ -190,7 +192,7 @@ func (v *Version) exported(ctx context.Context, plan faults.Plan, patience time.
 }
 
 // runPatiently runs a plan on another version of a test, where it may never end.
-func runPatiently(test *scenarios.Scenario, plan faults.Plan) (*portable.Run, error) {
+func runPatiently(ctx context.Context, test *scenarios.Scenario, plan faults.Plan, patience time.Duration) (*portable.Run, error) {
 	var run *portable.Run
 	done := make(chan error, 1)
 	go func() {
@@ -204,7 +206,9 @@ func runPatiently(test *scenarios.Scenario, plan faults.Plan) (*portable.Run, er
 			return nil, fmt.Errorf("that version cannot run the shrunk plan: %w%s", err, tooOld)
 		}
 		return run, nil
-	case <-time.After(usualPatience):
-		return nil, fmt.Errorf("that version did not finish the shrunk plan in %v; name another one", usualPatience)
+	case <-ctx.Done():
+		return nil, ctx.Err()
+	case <-time.After(patience):
+		return nil, fmt.Errorf("that version did not finish the shrunk plan in %v; name another one", patience)
 	}
 }
