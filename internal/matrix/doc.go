@@ -22,7 +22,7 @@
 // These have no rows of their own, and get faults only from random seeds:
 //
 //   - Requests that a server sends only while it boots, or only for the first run of the probe.
-//   - The single requests of a protocol that distsim cannot read, such as TLS. They share the row `data`. If a request
+//   - The single requests of a protocol that distsim cannot read, such as TLS or WebSocket. They share the row `data`. If a request
 //     begins with readable words, as in MySQL's protocol, the first two are its name.
 //   - BEGIN, ROLLBACK and the preparation of a statement.
 //

@@ -41,8 +41,10 @@ func Resembles(pattern, name string) bool {
 
 // firstRequest names the first request of a segment that is worth a fault, and returns its number on the connection.
 // The name is "" if the segment has none. isFirst says that the segment has the first data of its connection.
-func firstRequest(segment guests.Segment, isFirst bool) (name string, number int) {
+// What follows HTTP on a connection has no name: WebSocket masks its frames, so their letters are random.
+func (c *conn) firstRequest(segment guests.Segment, isFirst bool) (name string, number int) {
 	p := segment.Payload()
+	c.hadHTTP = c.hadHTTP || p.Protocol == guests.HTTP1
 	for _, part := range p.Parts {
 		if part.Role != guests.Request || part.Continues || part.Housekeeping {
 			continue
@@ -54,7 +56,7 @@ func firstRequest(segment guests.Segment, isFirst bool) (name string, number int
 	}
 	undecoded := len(p.Parts) == 0 && !p.Fragment && !p.Housekeeping
 	name = ""
-	if undecoded && p.Protocol == "" {
+	if undecoded && p.Protocol == "" && !c.hadHTTP {
 		name = guests.FirstWords(segment.NewData())
 	}
 	switch {

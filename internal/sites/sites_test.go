@@ -31,6 +31,26 @@ func TestANameHasNoValues(t *testing.T) {
 	}
 }
 
+// segment has some data, which no decoder has split into parts.
+type segment struct {
+	guests.Segment
+	protocol guests.Protocol
+	data     string
+}
+
+func (s segment) Payload() guests.Payload { return guests.Payload{Protocol: s.protocol} }
+func (s segment) NewData() []byte         { return []byte(s.data) }
+
+func TestTheLettersOfAWebSocketFrameAreNoName(t *testing.T) {
+	for before, want := range map[guests.Protocol]string{guests.HTTP1: Data, "": "wJE"} {
+		var c conn
+		c.firstRequest(segment{protocol: before}, true)
+		if got, _ := c.firstRequest(segment{data: "\x81\x84wJE\x90"}, false); got != want {
+			t.Errorf("after the protocol %q: got %q, want %q", before, got, want)
+		}
+	}
+}
+
 func TestOnlyAnEllipsisMatchesABeginning(t *testing.T) {
 	for pattern, want := range map[string]bool{"GET /items/?": true, "GET /items": false, "GET /items…": true, "GET /it...": true, "PUT…": false} {
 		if got := Matches(pattern, "GET /items/?"); got != want {

@@ -74,6 +74,7 @@ type end struct {
 
 type conn struct {
 	previous string // the name of its latest request
+	hadHTTP  bool
 	awaited  []awaited
 }
 
@@ -132,7 +133,7 @@ func (x *Watch) request(u Use, e end, segment guests.Segment) {
 	if u.From.IsClient() || u.At < x.callEnds {
 		u.During, x.callEnds = InCall, u.At+callGap
 	}
-	name, number := firstRequest(segment, !known)
+	name, number := c.firstRequest(segment, !known)
 	switch {
 	case name == "":
 		return
