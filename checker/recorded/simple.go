@@ -97,6 +97,9 @@ func judgeIDs(h []history.Op) checker.Result {
 		first[id] = i
 	}
 	r.Detail = fmt.Sprintf("the %d ids are unique", r.Checked)
+	if r.Checked == 1 {
+		r.Detail = "there is only one id"
+	}
 	return r
 }
 

@@ -59,15 +59,23 @@ func validate(o *history.Op, write, read ops.CRDTKind) error {
 	_, isValue := o.Output.(ops.CRDTValue)
 	switch ok := o.Outcome == history.OK; {
 	case !isCRDT:
-		return misuse.NotA[ops.CRDT](fmt.Errorf("input is a %T, want an ops.CRDT", o.Input))
+		return foreign(fmt.Errorf("input is a %T, want an ops.CRDT", o.Input), write, read)
 	case in.Kind != write && in.Kind != read:
-		return fmt.Errorf("%v is neither %v nor %v, the only operations that this checker knows", in, write, read)
+		return foreign(fmt.Errorf("%v is neither %v nor %v, the only operations that this checker knows", in, write, read), write, read)
 	case ok && in.Kind == read && !isValue:
 		return fmt.Errorf("output is a %T, want an ops.CRDTValue", o.Output)
 	case ok && o.Returned < o.Invoked:
 		return fmt.Errorf("returned at %d, before it was invoked at %d", o.Returned, o.Invoked)
 	}
 	return nil
+}
+
+// foreign marks an error about an operation of none of some kinds, so that another checker can take that operation.
+func foreign(err error, kinds ...ops.CRDTKind) error {
+	return misuse.Foreign{Err: err, Owns: func(input any) bool {
+		in, isCRDT := input.(ops.CRDT)
+		return isCRDT && slices.Contains(kinds, in.Kind)
+	}}
 }
 
 // name is the key in a sentence.

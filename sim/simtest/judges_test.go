@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"distsim/checker/replicated"
 	"distsim/checker/service"
 	"distsim/checker/spec"
 	"distsim/checker/txn"
@@ -16,11 +17,13 @@ import (
 func TestJudgesShareAMixedHistory(t *testing.T) {
 	type call struct{ in, out any }
 	var (
-		put   = call{ops.Op{Kind: ops.Put, Key: "k", Value: "a"}, ops.Result{OK: true}}
-		stale = call{ops.Op{Kind: ops.Get, Key: "k"}, ops.Result{}}
-		write = call{ops.Txn{Steps: []ops.Step{{Kind: ops.StepWrite, Key: "x", Value: "1"}}}, ops.TxnResult{}}
-		id    = call{ops.NextID{Count: 1}, 7}
-		other = call{"ping", true}
+		put    = call{ops.Op{Kind: ops.Put, Key: "k", Value: "a"}, ops.Result{OK: true}}
+		stale  = call{ops.Op{Kind: ops.Get, Key: "k"}, ops.Result{}}
+		write  = call{ops.Txn{Steps: []ops.Step{{Kind: ops.StepWrite, Key: "x", Value: "1"}}}, ops.TxnResult{}}
+		id     = call{ops.NextID{Count: 1}, 7}
+		insert = call{ops.CRDT{Kind: ops.Insert, Key: "s", Item: "a"}, ops.Result{OK: true}}
+		add    = call{ops.CRDT{Kind: ops.Add, Key: "c", Amount: 1}, ops.Result{OK: true}}
+		other  = call{"ping", true}
 
 		kv, isolation = simtest.Linearizable(spec.KV()), txn.Judge(txn.Serializable)
 		all           = simtest.Judges(kv, isolation, service.UniqueIDs)
@@ -36,6 +39,7 @@ func TestJudgesShareAMixedHistory(t *testing.T) {
 		{"nested", simtest.Judges(simtest.Judges(kv, isolation), service.UniqueIDs), []call{put, write, id}, "linearizable holds, serializable holds, unique-ids holds"},
 		{"one property twice", simtest.Judges(service.UniqueIDs, service.IncreasingIDs), []call{id, id}, "unique-ids violated, ids-increase violated"},
 		{"one has nothing to check", all, []call{write, id}, "history unknown, serializable holds, unique-ids holds"},
+		{"a set without a final read, and a counter", simtest.Judges(replicated.Set, replicated.Counter), []call{insert, add}, "no-lost-item unknown, only-inserted-items holds, counter-in-bounds holds"},
 		{"no operations", all, nil, "serializable holds, unique-ids holds"},
 		{"alone", kv, []call{put, id}, "operation c1#2: input is a ops.NextID, the specification of the key-value map wants ops.Op"},
 		{"nobody checks one", simtest.Judges(kv, isolation), []call{put, write, other},
