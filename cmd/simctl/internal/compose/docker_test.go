@@ -203,6 +203,20 @@ func TestRuleReadOnlyVolumes(t *testing.T) {
 	semanticstest.Sides(t, semantics.ReadOnlyVolumes, "new\ncache/new\n", "cache/new\n", printedBy(t, plain))
 }
 
+// Jobs have one disk, unless they share a volume or run images.
+func TestAWriteThatALaterJobCannotSeeIsACaveat(t *testing.T) {
+	for volumes, want := range map[string]int{"[./d:/d]": 0, "[./d:/d, both:/v]": 1} {
+		p := loaded(t, fmt.Sprintf(`
+  first: {command: sh -c 'echo new >/d/f', volumes: %[1]s}
+  second: {command: cat /d/f, volumes: %[1]s, depends_on: {first: {condition: service_completed_successfully}}}
+  user: {command: "true", x-sim: {role: client}, depends_on: {second: {condition: service_completed_successfully}}}
+volumes: {both: }`, volumes), map[string]string{"d/f": "old\n"})
+		if got := runOf(t, p).Result.Coverage.Caveats; len(got) != want {
+			t.Errorf("with the volumes %s: got the caveats %v, want %d", volumes, got, want)
+		}
+	}
+}
+
 func TestRulePermissionCaveats(t *testing.T) {
 	const allowed = "for d in /tmp /team /out /conf; do echo >$d/file; rm $d/file; done; cat /pages/sub/index; "
 	const forbidden = "echo >/data/file; cat /shadow /private/note; chown 70 /pages"

@@ -22,8 +22,8 @@ type sharing struct {
 // A mounter is a service with a bind mount of a real file or folder.
 type mounter struct{ service, source string }
 
-// sharedOf implements container.Settings.Shared.
-func sharedOf(p *project.Project, s *project.Service) func(string) string {
+// sharedOf implements container.Settings.Shared. separatesJobs says that each setup job has a disk of its own.
+func sharedOf(p *project.Project, s *project.Service, separatesJobs bool) func(string) string {
 	sh := &sharing{service: s, sources: map[string]string{project.Folder: p.Dir}, binds: bindSources(p, s)}
 	if s.Container != nil {
 		clear(sh.sources)
@@ -36,7 +36,7 @@ func sharedOf(p *project.Project, s *project.Service) func(string) string {
 	}
 	for i := range p.Services {
 		other := &p.Services[i]
-		oneDisk := other == s && s.Replicas == 1 || other.Role == project.SetupJob && s.Role == project.SetupJob
+		oneDisk := other == s && s.Replicas == 1 || other.Role == project.SetupJob && s.Role == project.SetupJob && !separatesJobs
 		for _, source := range bindSources(p, other) {
 			if !oneDisk {
 				sh.others = append(sh.others, mounter{other.Name, source})
