@@ -412,6 +412,11 @@ const (
 	//  - before: may have closed its own port
 	//  - since: must have one open
 	StandbyListens Rule = 4
+
+	// TimerAfterCall: a timer of a `Proc` whose latest message was the answer to a `Call`
+	//  - before: ends any wait, as if it were an answer too
+	//  - since: waits in the mailbox, as any other timer does
+	TimerAfterCall Rule = 4
 )
 
 // All guests, since version 4.
@@ -433,6 +438,11 @@ const (
 	//  - before: at first follow the boot seed
 	//  - since: follow the plan's seed
 	IndependentRestarts Rule = 4
+
+	// SignalLoops: a server with `RestartOnPanic` that keeps crashing with a signal such as SIGSEGV
+	//  - before: is not checked
+	//  - since: violates [`starts`](runs.md#a-server-that-cannot-start)
+	SignalLoops Rule = 4
 
 	// SocketTables: `/proc/net/tcp` and `/proc/net/tcp6`
 	//  - before: are missing

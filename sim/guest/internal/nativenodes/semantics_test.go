@@ -119,13 +119,25 @@ func TestRuleCleanExitLoops(t *testing.T) {
 	sh := guest.Native(t, "sh")
 	sh.Restart = 15 * time.Second
 	s := system(sh.Node("-c", `exec perl -e 'socket S, 2, 1, 0; bind S, pack("Snx12", 2, 80); listen S, 1; sleep 1'`))
+	semanticstest.Sides(t, semantics.CleanExitLoops, false, true, keepsExiting(t, s))
+}
+
+func TestRuleSignalLoops(t *testing.T) {
+	sh := guest.Native(t, "sh")
+	sh.Restart, sh.RestartOnPanic = 15*time.Second, true
+	s := system(sh.Node("-c", "sleep 1; kill -SEGV $$"))
+	semanticstest.Sides(t, semantics.SignalLoops, false, true, keepsExiting(t, s))
+}
+
+// keepsExiting reports whether a run without faults finds n1 in a crash loop.
+func keepsExiting(t *testing.T, s *run.System) func(version int) bool {
 	s.Quiet = time.Second
-	semanticstest.Sides(t, semantics.CleanExitLoops, false, true, func(version int) bool {
+	return func(version int) bool {
 		plan := faults.Plan{Version: faults.Version, Semantics: version, Seed: 1, Faults: []faults.Entry{}}
 		r, err := s.Run(plan, run.Options{Property: run.StartsProperty})
 		if err != nil {
 			t.Fatal(err)
 		}
 		return strings.Contains(outcome(r), "FAIL starts: n1 keeps exiting")
-	})
+	}
 }
