@@ -17,7 +17,7 @@ import (
 //
 // Healing starts the node again with what its disk has kept. It leaves a node alone
 // that was already down, or that has terminated itself since. A client starts its Proc
-// from the beginning and repeats its work. Its operations get new numbers, the
+// from the beginning, and may repeat its work. Its operations get new numbers, the
 // interrupted one never completes, and the run does not wait for the client while it is
 // down.
 type Crash struct {

@@ -62,7 +62,7 @@ func (e Entry) Check() error {
 	case e.For < 0 || e.For > MaxDuration:
 		return misplaced("for", "for is %v, want more than 0s and at most %v", e.For, maxDurationText())
 	case stays && e.For != 0:
-		return misplaced("for", "for does not apply: a %s is permanent; a second one can undo it", e.Fault.Kind())
+		return misplaced("for", "for does not apply: a %s is permanent; remove for", e.Fault.Kind())
 	}
 	if err := firstError(e.Fault.Check(), within("after", checkEvent(e.After)), e.checkMoment()); err != nil {
 		return err

@@ -228,3 +228,9 @@ func TestTranscriptFlags(t *testing.T) {
 		refuses(t, on(t, append([]string{"replay", "calm"}, strings.Fields(args)...)...), want)
 	}
 }
+
+func TestAnExpectationWithoutAHashBlamesNoOtherBuild(t *testing.T) {
+	in := fixtureIn(t, t.TempDir())
+	in.write("plan.yaml", "version: 1\nscenario: calm\nseed: 1\nexpect: {verdict: holds}\n")
+	in.prints("replay plan.yaml", 0, "It has no trace hash to compare")
+}

@@ -36,7 +36,7 @@ func (a *app) replay() *cobra.Command {
 		Short: "Reproduce a run and print its trace (-i to step through it)",
 		Long: `Reproduce the run of a plan or a seed, and print its trace, its verdict and a summary of
 the failure. If the plan has an expect: section, the results are compared with it. So is
-the trace hash, if the same build recorded the plan and it has not been edited since.
+the trace hash, if the same build recorded the plan, and neither it nor an input has changed.
 
 With -i, step through the run forwards and backwards, inspect its nodes and messages,
 and branch it: drop, delay or deliver a message, and continue from there.
@@ -100,6 +100,7 @@ type replayDocument struct {
 	AsExpected   *bool            `json:"as_expected"` // null: the plan expects nothing
 	edited       bool             // the plan is no longer the one that was recorded
 	noCause      bool             // guests have failed, and the plan does not say how
+	noHash       bool             // the plan expects none
 	onlyHash     bool             // of a Compose project, nothing else differs
 	HashCompared bool             `json:"hash_compared"`
 	Differences  []run.Difference `json:"differences"`
@@ -147,6 +148,7 @@ func asExpected(r *scenarios.Run, e *faults.Expect) *replayDocument {
 		doc.Differences, doc.HashCompared = cause.Differences(r.Result, e)
 		doc.noCause = len(e.Causes) == 0 && r.Result.Guests.Sockets() && r.Result.Verdict().Broken()
 		doc.edited, doc.ChangedFiles = e.Edited, r.Result.ChangedFiles(e)
+		doc.noHash = e.Hash == ""
 		doc.onlyHash = r.Result.Plan.Scenario == "compose" && len(doc.Differences) == 1 && doc.Differences[0].What == "trace hash"
 		same := len(doc.Differences) == 0
 		doc.AsExpected = &same
@@ -174,6 +176,8 @@ func (a *app) showExpectation(d *replayDocument, unrecorded string) {
 		a.out.printf("\nThe results match the plan. It was edited, so the trace hash is not compared.\n")
 	case *d.AsExpected && d.ChangedFiles != "":
 		a.out.printf("\nThe results match the plan. The run has other inputs now, so the trace hash is not compared.\n")
+	case *d.AsExpected && d.noHash:
+		a.out.printf("\nThe results match the plan. It has no trace hash to compare.\n")
 	case *d.AsExpected:
 		a.out.printf("\nThe results match the plan. Another build recorded it, so the trace hash is not compared.\n")
 	case d.HashCompared:
