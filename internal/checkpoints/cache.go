@@ -85,6 +85,18 @@ type file struct {
 	used time.Time
 }
 
+// resultFile is the name of a file of SaveResult.
+const resultFile = "result"
+
+// rank is the time by which Trim orders a file. A result is small and saves minutes, so it outlasts a week of snapshots:
+// those of a single command can fill the cache.
+func (f file) rank() time.Time {
+	if filepath.Base(f.path) == resultFile {
+		return f.used.AddDate(0, 0, 7)
+	}
+	return f.used
+}
+
 // folders lists those of keys. The cache may be a link to a folder that has other things too.
 func (c Cache) folders() (all []string) {
 	entries, _ := os.ReadDir(c.Dir)
@@ -121,7 +133,7 @@ func (c Cache) Size() int64 {
 // Trim removes the files that were used least recently, until the rest is within the limit.
 func (c Cache) Trim() {
 	all, size := c.files()
-	slices.SortFunc(all, func(a, b file) int { return cmp.Or(a.used.Compare(b.used), cmp.Compare(a.path, b.path)) })
+	slices.SortFunc(all, func(a, b file) int { return cmp.Or(a.rank().Compare(b.rank()), cmp.Compare(a.path, b.path)) })
 	for _, f := range all {
 		if size <= c.Limit {
 			return

@@ -12,7 +12,7 @@ import (
 
 // resultFormat is the version of resultFile, and a part of its key. That file has each input as its aspect, its path, a NUL
 // and its fingerprint; then a NUL, and the data.
-const resultFormat, resultFile = "distsim result 1", "result"
+const resultFormat = "distsim result 1"
 
 // Writable reports whether the cache is on, and can get new entries.
 func (c Cache) Writable() bool {
