@@ -8,9 +8,6 @@ import (
 	"strings"
 	"testing"
 	"time"
-
-	"distsim/internal/semantics"
-	"distsim/internal/semantics/semanticstest"
 )
 
 // A Proc killed from outside unwinds: its deferred calls run, with no effect on
@@ -366,21 +363,19 @@ func TestRunClients(t *testing.T) {
 	equal(t, "now without clients", none.Now(), ms(40))
 }
 
-func TestRuleTimerAfterCall(t *testing.T) {
-	semanticstest.Sides(t, semantics.TimerAfterCall, "slept 1ms, got <nil>", "slept 1s, got tick", func(version int) (got string) {
-		w := testWorld(t, Config{})
-		w.startup.Rules = semantics.Of(version)
-		w.AddServer(serve(func(env *Env, _ NodeID, m Message) { env.Reply(env.ReplyTo(), m) }))
-		w.AddClient(Go(func(p *Proc) {
-			Call[note](p, Server(1), note("hello"), time.Second)
-			began := w.Now()
-			p.Arm(note("tick"), time.Millisecond)
-			p.Sleep(time.Second)
-			slept := time.Duration(w.Now() - began)
-			e, _ := p.RecvTimeout(0)
-			got = fmt.Sprintf("slept %v, got %v", slept, e.Message)
-		}))
-		w.RunUntil(ms(3000))
-		return got
-	})
+func TestATimerAfterACallIsNoAnswer(t *testing.T) {
+	w := testWorld(t, Config{})
+	got := ""
+	w.AddServer(serve(func(env *Env, _ NodeID, m Message) { env.Reply(env.ReplyTo(), m) }))
+	w.AddClient(Go(func(p *Proc) {
+		Call[note](p, Server(1), note("hello"), time.Second)
+		began := w.Now()
+		p.Arm(note("tick"), time.Millisecond)
+		p.Sleep(time.Second)
+		slept := time.Duration(w.Now() - began)
+		e, _ := p.RecvTimeout(0)
+		got = fmt.Sprintf("slept %v, got %v", slept, e.Message)
+	}))
+	w.RunUntil(ms(3000))
+	equal(t, "the client", got, "slept 1s, got tick")
 }

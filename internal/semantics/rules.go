@@ -412,11 +412,6 @@ const (
 	//  - before: may have closed its own port
 	//  - since: must have one open
 	StandbyListens Rule = 4
-
-	// TimerAfterCall: a timer of a `Proc` whose latest message was the answer to a `Call`
-	//  - before: ends any wait, as if it were an answer too
-	//  - since: waits in the mailbox, as any other timer does
-	TimerAfterCall Rule = 4
 )
 
 // All guests, since version 4.
