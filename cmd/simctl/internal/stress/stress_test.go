@@ -135,9 +135,12 @@ func TestLongTestIsNoFailure(t *testing.T) {
 }
 
 func TestATimeoutHidesNoLaterFailure(t *testing.T) {
-	got := sweepFeatures(t, "LogsAfterALongSleep", 8).Tests[0]
+	got := sweepFeatures(t, "TestLogsAfterALongSleep", 8).Tests[0]
 	if got.Result != Fail || !strings.Contains(got.Reason, "fails with --timeout 10m0s too (panic: ") {
 		t.Errorf("got %+v, want the panic that follows with a longer timeout", got)
+	}
+	if got := sweepFeatures(t, "SubtestLogsAfterALongSleep", 8).Tests[0]; got.Result != Fail {
+		t.Errorf("in a subtest: got %+v, want a failure", got)
 	}
 }
 

@@ -263,3 +263,5 @@ func TestLogsAfterALongSleep(t *testing.T) {
 		t.Error("too late")
 	}()
 }
+
+func TestSubtestLogsAfterALongSleep(t *testing.T) { t.Run("slow", TestLogsAfterALongSleep) }
