@@ -82,6 +82,9 @@ func (h *Hunt) Run(ctx context.Context) (*HuntReport, error) {
 	if err != nil || len(rep.Failures) == 0 || !h.mayNeedNoFault(rep.Failures[0]) {
 		return rep, err
 	}
+	if h.hasMatrix() { // that run can take minutes
+		h.Simctl.Notef("the first seed has failed; checking whether the test also fails without faults")
+	}
 	bare, _ := h.withoutFaults(ctx) // after an error, the seed's failure stands
 	return cmp.Or(bare, rep), nil
 }

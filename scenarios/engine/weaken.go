@@ -102,7 +102,7 @@ func (w *Weaken) run(ctx context.Context, given []faults.Param) (*weaken.Report,
 	if all, err = weaken.Only(all, w.Only); err != nil {
 		return nil, err
 	}
-	t := weaken.Test{Scenario: w.Scenario.Name, System: system, Params: params, Options: run.Options{Budget: w.Scenario.Budget}, Weakenings: all,
+	t := weaken.Test{Scenario: w.Scenario.Name, System: system, Params: params, Options: run.Options{Budget: w.Scenario.Budget, Hang: w.Scenario.Hang}, Weakenings: all,
 		From: w.From, To: w.To, Workers: cmp.Or(w.Workers, 1), Progress: w.Progress}
 	return t.Run(ctx)
 }

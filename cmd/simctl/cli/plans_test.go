@@ -232,5 +232,8 @@ func TestTranscriptFlags(t *testing.T) {
 func TestAnExpectationWithoutAHashBlamesNoOtherBuild(t *testing.T) {
 	in := fixtureIn(t, t.TempDir())
 	in.write("plan.yaml", "version: 1\nscenario: calm\nseed: 1\nexpect: {verdict: holds}\n")
-	in.prints("replay plan.yaml", 0, "It has no trace hash to compare")
+	r := in.run("replay", "plan.yaml")
+	if r.code != 0 || !strings.Contains(r.stdout, "It has no trace hash to compare") {
+		t.Errorf("exit %d:\n%s%s", r.code, r.stdout, r.stderr)
+	}
 }

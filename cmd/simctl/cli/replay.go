@@ -186,6 +186,8 @@ func (a *app) showExpectation(d *replayDocument, unrecorded string) {
 		a.out.printf("\nMISMATCH: the results differ from those in the plan, which was edited after it was recorded.\n")
 	case d.ChangedFiles != "":
 		a.out.printf("\nMISMATCH: the results differ from those in the plan, and so do the inputs of the run.\n")
+	case d.noHash:
+		a.out.printf("\nMISMATCH: the results differ from those in the plan.\n")
 	default:
 		a.out.printf("\nMISMATCH: the results differ from those in the plan, which this build did not record.\n")
 	}

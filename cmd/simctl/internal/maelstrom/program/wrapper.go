@@ -103,13 +103,13 @@ func unwrap(s Spec, text string, args []string) (Spec, []string, error) {
 	})
 }
 
-// assigns reports whether a script sets the variable of an entry, and a plan may store it without being asked to.
+// assigns reports whether a script sets the variable of an entry outside a comment, and a plan may store it without being asked to.
 func assigns(script, entry string) bool {
 	name := nameOf(entry)
 	if ambient.MatchString(name) || loadsCode(entry) {
 		return false
 	}
-	return regexp.MustCompile(`\b` + regexp.QuoteMeta(name) + `=`).MatchString(script)
+	return regexp.MustCompile(`(?m)^[^#\n]*\b` + regexp.QuoteMeta(name) + `=`).MatchString(script)
 }
 
 // endWithExec puts exec before the last command of a script.
