@@ -216,15 +216,16 @@ func (t *Test) serverCell(id sim.NodeID, column Column) (c Cell, has bool) {
 		c.Work += t.restart(id)
 	}
 	if column == Outage {
-		return c, isBackend || t.isReplica(id)
+		return c, isBackend || slices.ContainsFunc(c.Callees, t.isShared)
 	}
 	return c, isBackend && (column != LongOutage || c.Length > OutageLength)
 }
 
-// isReplica reports whether another server sends the same requests. Such a server may hold a lease, a lock or a place in
-// an election, which its peers take over only if it stays away.
-func (t *Test) isReplica(id sim.NodeID) bool {
-	return slices.ContainsFunc(t.Baseline.Sites, func(s sites.Site) bool { return len(s.From) > 1 && slices.Contains(s.From, id) })
+// isShared reports whether a server has several callers. One of them may hold a lease, a lock or a job there, which the
+// others take over only if it stays away.
+func (t *Test) isShared(id sim.NodeID) bool {
+	callers, _ := t.peersOf(id)
+	return len(callers) > 1
 }
 
 // outageAroundBoot is shorter for a server that is expensive to boot, since that may exit and restart until the outage ends.

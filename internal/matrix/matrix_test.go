@@ -75,12 +75,13 @@ func TestAProtectedBackEndIsNeverDown(t *testing.T) {
 	}
 }
 
-func TestEachReplicaOfACallerHasAnOutage(t *testing.T) {
+func TestCallersThatShareABackEndHaveOutages(t *testing.T) {
 	test := shop(1, 1_000_000)
 	b, second := test.Baseline, sim.Server(3)
 	b.Servers = append(b.Servers, second)
 	b.Names[second] = "web-2"
-	b.Sites[0].From = append(b.Sites[0].From, second)
+	b.Sites = append(b.Sites, b.Sites[0])
+	b.Sites[1].From = []sim.NodeID{second}
 	var rows []string
 	for _, e := range Build(test).Report().Cells {
 		if e.Column == Outage {

@@ -10,7 +10,10 @@ import (
 	"distsim/internal/matrix"
 	"distsim/internal/recovery"
 	"distsim/internal/testlevel"
+	"distsim/sim"
+	"distsim/sim/guest"
 	"distsim/sim/run"
+	"distsim/sim/simtest"
 	"distsim/sim/simtest/sweep"
 )
 
@@ -49,6 +52,30 @@ func TestSweepTheMatrixFindsABugOfOneFault(t *testing.T) {
 			}
 		})
 	}
+}
+
+// failover has two replicas that compete for a lease.
+func failover(p guest.Program) (simtest.Config, func(*sim.World)) {
+	cfg := simtest.Standard().Protect(sim.Server(1))
+	cfg.Probe = p.Node("smoke", "elector")
+	return cfg, func(w *sim.World) {
+		w.AddNamedServer("elector", p.Node("elector"))
+		w.AddNamedServer("east", p.Node("candidate"))
+		w.AddNamedServer("west", p.Node("candidate"))
+	}
+}
+
+// No server calls the replicas, and a lease changes hands only if its holder stays away.
+func TestSweepTheMatrixMakesAReplicaTakeOver(t *testing.T) {
+	sweep.Only(t)
+	s := inGo("failover", failover)
+	r := firstFailingBatch(t, s.open(t, "resumes-leading"))
+	failed := r.Coverage.Matrix.With(matrix.Failed)
+	if len(failed) != 1 || failed[0].Column != matrix.Outage {
+		t.Errorf("these cells have failed: %v; want the outage of a replica", failed)
+	}
+	correct := s.open(t)
+	passes(t, hunted(t, correct, 1, int(correct.Control(nil).Matrix.Seeds())))
 }
 
 func firstFailingBatch(t *testing.T, test hunt.Test) *run.Result {
