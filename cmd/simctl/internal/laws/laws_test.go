@@ -159,32 +159,42 @@ func TestSweepTheCacheOfBootsChangesNoRun(t *testing.T) {
 	}
 }
 
-// A run depends only on its plan. Failing seeds with shared boots have the same runs in order, in reverse and in parallel.
+// A run depends only on its plan. Seeds with shared boots have the same runs in order, in reverse and in parallel.
+// A failing run is confirmed by further runs, and only a passing one gets through all checks, so both kinds are needed.
 func TestSweepASeedDoesNotDependOnOthers(t *testing.T) {
 	sweep.Only(t)
-	s := subject{audience: advice.Compose, define: projectIn("smoke")}
+	requireIndependentSeeds(t, subject{audience: advice.Compose, define: projectIn("smoke")}, "gives-up")
+	requireIndependentSeeds(t, inGo("pricing", pricing))
+}
+
+// requireIndependentSeeds compares two batches of the fault matrix, and the first random seed.
+func requireIndependentSeeds(t *testing.T, s subject, bugs ...string) {
 	hash := func(test hunt.Test, seed int) uint64 {
 		plan := seeded(seed)
 		plan.Params = []faults.Param{{Name: startup.BootSeedParam, Value: "1"}}
 		r, err := test.Run(plan, run.Options{})
-		if err != nil || len(r.Findings) == 0 {
-			t.Errorf("seed %d does not fail: %v", seed, err)
+		if err != nil || (len(r.Findings) > 0) != (len(bugs) > 0) {
+			t.Errorf("with the bugs %q, seed %d has the wrong verdict or an error: %v", bugs, seed, err)
 			return 0
 		}
 		return r.Hash
 	}
-	var inOrder, reversed, parallel [2]uint64
-	first, second, third := s.open(t, "gives-up"), s.open(t, "gives-up"), s.open(t, "gives-up")
+	first, second, third := s.open(t, bugs...), s.open(t, bugs...), s.open(t, bugs...)
+	seeds := [...]int{1, 2, int(first.Control(nil).Matrix.Seeds()) + 1}
+	var inOrder, reversed, parallel [len(seeds)]uint64
 	var running sync.WaitGroup
-	for i := range 2 {
-		running.Go(func() { parallel[i] = hash(third, i+1) })
+	for i, seed := range seeds {
+		running.Go(func() { parallel[i] = hash(third, seed) })
 	}
 	running.Wait()
-	for i := range 2 {
-		inOrder[i], reversed[1-i] = hash(first, i+1), hash(second, 2-i)
+	for i, seed := range seeds {
+		inOrder[i] = hash(first, seed)
+	}
+	for i, seed := range slices.Backward(seeds[:]) {
+		reversed[i] = hash(second, seed)
 	}
 	if inOrder != reversed || inOrder != parallel {
-		t.Errorf("the hashes are %x in order, %x in reverse, and %x in parallel", inOrder, reversed, parallel)
+		t.Errorf("with the bugs %q, the hashes are %x in order, %x in reverse, and %x in parallel", bugs, inOrder, reversed, parallel)
 	}
 }
 
