@@ -166,6 +166,7 @@ const idleSeeds, idleStall = 16, 5 * time.Millisecond
 func (p *Package) alwaysLeft(like Attempt, w wait) (bool, error) {
 	for seed, work := uint64(1), uint64(0); seed <= idleSeeds && work < probeWork; seed++ {
 		a := Stalls{Longest: idleStall, Prints: like.prints()}.Attempt(like.Test, seed)
+		a.longer = like.longer
 		a.once = true // of many repetitions, one would leave even a rare wait
 		left, err := p.leftBy(a)
 		if err != nil || left.checked && !slices.Contains(left.waits, w.what) {

@@ -139,9 +139,22 @@ func TestATimeoutHidesNoLaterFailure(t *testing.T) {
 	if got.Result != Fail || !strings.Contains(got.Reason, "fails with --timeout 10m0s too (panic: ") {
 		t.Errorf("got %+v, want the panic that follows with a longer timeout", got)
 	}
-	if got := sweepFeatures(t, "SubtestLogsAfterALongSleep", 8).Tests[0]; got.Result != Fail {
-		t.Errorf("in a subtest: got %+v, want a failure", got)
+	got = sweepFeatures(t, "SubtestLogsAfterALongSleep", 8).Tests[0]
+	if got.Result != Fail || len(got.Subtests) != 1 || !strings.Contains(got.Subtests[0].Reason, "too (panic: ") {
+		t.Errorf("in a subtest: got %+v, want that panic", got)
 	}
+}
+
+// The runs that tell a leak from an idle worker need the longer timeout too.
+func TestATimeoutHidesNoLeakOfSomeSeeds(t *testing.T) {
+	p := must(features())(t)
+	for seed := range uint64(16) {
+		o := must(p.Run(Attempt{Test: Test{Name: "TestMayLeakAfterALongSleep"}, Seed: seed + 1}))(t)
+		if strings.Contains(must(p.needsMoreTime(o))(t), "too (leak: ") {
+			return
+		}
+	}
+	t.Error("no seed has the leak")
 }
 
 func TestUnusedLines(t *testing.T) {

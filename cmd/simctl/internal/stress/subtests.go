@@ -170,6 +170,9 @@ func (t *transcript) ender(kind, stacks string) (name string, suspects []string)
 	return running[0], nil
 }
 
+// failsAsAWhole reports whether a run has a failure that belongs to no subtest.
+func (o *Outcome) failsAsAWhole() bool { return o.after.Began && o.Kind != "" || o.Kind == safetyKind }
+
 // split gives a run an outcome for the top-level test itself, and one for each subtest that has run. A subtest
 // with subtests has one only if it fails itself.
 func (o *Outcome) split() {
@@ -178,7 +181,7 @@ func (o *Outcome) split() {
 		return
 	}
 	ender, suspects := "", []string(nil)
-	if o.after.Began && o.Kind != "" || o.Kind == safetyKind {
+	if o.failsAsAWhole() {
 		ender = o.Test.Name
 	} else if o.Kind != "" && o.Kind != "assertion" {
 		ender, suspects = t.ender(o.Kind, o.allStacks)

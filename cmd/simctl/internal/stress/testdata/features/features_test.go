@@ -265,3 +265,10 @@ func TestLogsAfterALongSleep(t *testing.T) {
 }
 
 func TestSubtestLogsAfterALongSleep(t *testing.T) { t.Run("slow", TestLogsAfterALongSleep) }
+
+func TestMayLeakAfterALongSleep(t *testing.T) {
+	time.Sleep(2 * time.Minute)
+	if rand.IntN(2) == 0 {
+		go func() { <-make(chan int) }()
+	}
+}
