@@ -29,6 +29,7 @@ var (
 	lastCommand = lazyregexp.New(`^(?:(?:` + shellText + `|;|&&)*(?:;|&&))?\s*(?:[A-Za-z_]\w*=(?:` + shellQuoted + `|[^\s'";&|])*\s+)*`)
 	pipeline    = lazyregexp.New(`^(?:` + shellText + `|>&)*[|&]`)
 	comment     = lazyregexp.New(`^((?:` + shellQuoted + `|[^'"])*?)\s#.*`)
+	anyComment  = lazyregexp.New(`(?m)(^|[ \t])#.*`)
 	systemTool  = lazyregexp.New(`^(/usr)?/s?bin/[^/]+$`)
 	blockEnd    = lazyregexp.New(`^(fi|esac|done|exec|\}|\))(\s|$)`)
 )
@@ -109,7 +110,7 @@ func assigns(script, entry string) bool {
 	if ambient.MatchString(name) || loadsCode(entry) {
 		return false
 	}
-	return regexp.MustCompile(`(?m)^[^#\n]*\b` + regexp.QuoteMeta(name) + `=`).MatchString(script)
+	return regexp.MustCompile(`\b` + regexp.QuoteMeta(name) + `=`).MatchString(anyComment.ReplaceAllString(script, ""))
 }
 
 // endWithExec puts exec before the last command of a script.
