@@ -130,7 +130,7 @@ func (c Cache) Size() int64 {
 	return size
 }
 
-// Trim removes the files that were used least recently, until the rest is within the limit.
+// Trim removes files in the order of their ranks, until the rest is within the limit.
 func (c Cache) Trim() {
 	all, size := c.files()
 	slices.SortFunc(all, func(a, b file) int { return cmp.Or(a.rank().Compare(b.rank()), cmp.Compare(a.path, b.path)) })

@@ -73,14 +73,14 @@ func cellsAndCauses(t *testing.T, text string) (all []string) {
 // report of --resume, which must run that seed again.
 func interruptAndResume(t *testing.T, in *invocation, command ...string) string {
 	t.Helper()
-	u := startCommand(t, in.command(command...))
-	for line := u.first; !strings.Contains(line, "seed 1 fails"); {
-		line = u.line()
-	}
-	u.signal(os.Interrupt)
-	stopped := u.wait()
-	if stopped.code == 1 { // on a busy machine, the command can end before the signal
-		return stopped.stdout
+	stopped := result{code: 1}
+	for try := 0; try < 5 && stopped.code == 1; try++ { // on a busy machine, the command can end before the signal
+		u := startCommand(t, in.command(command...))
+		for line := u.first; !strings.Contains(line, "seed 1 fails"); {
+			line = u.line()
+		}
+		u.signal(os.Interrupt)
+		stopped = u.wait()
 	}
 	if stopped.code != 130 {
 		t.Errorf("after Ctrl-C: exit %d, want 130:\n%s", stopped.code, stopped.stdout)
