@@ -82,7 +82,7 @@ func unchecked(h []history.Op, checkers []misuse.Foreign) error {
 	}
 	for _, o := range h {
 		if !owned(o.Input) {
-			return misuse.Foreign{Err: fmt.Errorf("operation %v: no checker of simtest.Judges checks %v (a %[2]T)", o.ID, o.Input), Owns: owned}
+			return misuse.Foreign{Err: fmt.Errorf("operation %v: input is a %T, which no checker of simtest.Judges checks", o.ID, o.Input), Owns: owned}
 		}
 	}
 	return nil

@@ -43,7 +43,7 @@ func TestJudgesShareAMixedHistory(t *testing.T) {
 		{"no operations", all, nil, "serializable holds, unique-ids holds"},
 		{"alone", kv, []call{put, id}, "operation c1#2: input is a ops.NextID, the specification of the key-value map wants ops.Op"},
 		{"nobody checks one", simtest.Judges(kv, isolation), []call{put, write, other},
-			"linearizable holds, serializable holds, operation c1#3: no checker of simtest.Judges checks ping (a string)"},
+			"linearizable holds, serializable holds, operation c1#3: input is a string, which no checker of simtest.Judges checks"},
 		{"a wrong output", simtest.Judges(isolation, service.UniqueIDs), []call{id, {write.in, 3}}, "unique-ids holds, c1#2 returned a int; want an ops.TxnResult"},
 		{"none", simtest.Judges(), nil, "simtest.Judges needs at least one checker, and none may be nil"},
 		{"nil", simtest.Judges(kv, nil), nil, "simtest.Judges needs at least one checker, and none may be nil"},
