@@ -72,6 +72,9 @@ func (a *app) serveSite(ctx context.Context, own []string, port uint16, open boo
 		return cmd
 	})
 	defer workers.Close()
+	for _, s := range a.env.Known {
+		workers.NoteHangLimit(s.Hang)
+	}
 	address := fmt.Sprintf("http://%v/", listener.Addr())
 	if _, err := fmt.Fprintf(prompt{a.out, a.out}, "%s has the lessons and scenarios; Ctrl-C stops it\n", address); err != nil {
 		return err

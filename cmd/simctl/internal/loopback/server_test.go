@@ -110,7 +110,7 @@ func TestWorkerIsReusedUntilItCrashes(t *testing.T) {
 
 func TestWorkerThatMayHaveAHangingRunIsNotReused(t *testing.T) {
 	workers := NewWorkers(workerCommand)
-	workers.hang = 0
+	workers.NoteHangLimit(time.Nanosecond)
 	defer workers.Close()
 	for range 2 {
 		if got := post(workers, "{}"); got != `{"value":1}`+"\n" {

@@ -35,6 +35,13 @@ func NewWorkers(command func() *child.Cmd) *Workers {
 	return &Workers{command: command, busy: make(chan struct{}, maxWorkers), idle: make(chan *worker, 1), hang: run.DefaultHang}
 }
 
+// NoteHangLimit takes the Hang of a scenario, which may be below the default. It must precede all requests.
+func (p *Workers) NoteHangLimit(limit time.Duration) {
+	if limit > 0 {
+		p.hang = min(p.hang, limit)
+	}
+}
+
 // Close ends the idle process. Busy ones end with their requests.
 func (p *Workers) Close() {
 	select {
