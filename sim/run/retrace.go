@@ -13,6 +13,12 @@ const DeterministicProperty = "deterministic"
 type Unsteady struct {
 	sim.Divergence
 	Likely string // the kind of cause
+
+	Property string // the one that is violated, such as DeterministicProperty
+}
+
+func diverged(d sim.Divergence, likely string) *Unsteady {
+	return &Unsteady{Divergence: d, Likely: likely, Property: DeterministicProperty}
 }
 
 // String names the first difference, the likely cause and what to do.
@@ -37,8 +43,8 @@ func Retrace(first *Result, again func(Options) (*Result, error), closely bool) 
 		return nil, err
 	}
 	if second.Hash == first.Hash && second.Verdict() != first.Verdict() {
-		return &Unsteady{sim.Divergence{Message: fmt.Sprintf("the events are equal, but the verdict is %v, and was %v", second.Verdict(), first.Verdict())},
-			"a checker, check or specification that keeps state between runs"}, nil
+		return diverged(sim.Divergence{Message: fmt.Sprintf("the events are equal, but the verdict is %v, and was %v", second.Verdict(), first.Verdict())},
+			"a checker, check or specification that keeps state between runs"), nil
 	}
 	same := second.Hash == first.Hash
 	if changed := changedBetween(first, second); !same && changed != nil {
@@ -55,12 +61,12 @@ func Retrace(first *Result, again func(Options) (*Result, error), closely bool) 
 		return nil, err
 	}
 	if d := sim.Diverge(a.Trace, b.Trace); !d.Same && first.Guests.Any() {
-		return &Unsteady{d, inGuests}, nil
+		return diverged(d, inGuests), nil
 	} else if !d.Same {
-		return &Unsteady{d, likely(&d)}, nil
+		return diverged(d, likely(&d)), nil
 	}
-	return &Unsteady{sim.Diverge(first.Trace, a.Trace),
-		"state that earlier runs left behind, in a global variable, a pool, a cache or a variable that the functions that build nodes share"}, nil
+	return diverged(sim.Diverge(first.Trace, a.Trace),
+		"state that earlier runs left behind, in a global variable, a pool, a cache or a variable that the functions that build nodes share"), nil
 }
 
 // fingerprintsAgree compares payloads and views of two runs. Payloads that cannot be hashed make a run
