@@ -30,7 +30,7 @@ func isFast(seed uint64, scale timescale.Scale, recipe schedule.Recipe) bool {
 
 // adapted is the system of a Config that has Adapt set, with the parameters that stand
 // for its durations in a plan. The plan's own parameters count first.
-func (c Config) adapted(plan faults.Plan, build func(w *sim.World)) (*run.System, []faults.Param, error) {
+func (c resolved) adapted(plan faults.Plan, build func(w *sim.World)) (*run.System, []faults.Param, error) {
 	scale, err := timescale.Of(plan.Params, func() timescale.Scale {
 		recipe := c.scheduleOf(plan, build).Recipe(plan.Seed)
 		scale := c.withBudget(c.measure(build), plan, recipe)
@@ -85,7 +85,7 @@ func (c Config) adapted(plan faults.Plan, build func(w *sim.World)) (*run.System
 }
 
 // rounds is what the test allows of the search for bugs of consensus. Guests have themes instead.
-func (c Config) rounds(scale timescale.Scale, plan faults.Plan, build func(w *sim.World)) (o rounds.Options) {
+func (c resolved) rounds(scale timescale.Scale, plan faults.Plan, build func(w *sim.World)) (o rounds.Options) {
 	m := c.Faults
 	if !c.standard || c.listsFaults || !m.Scenes || len(m.Kinds) == 0 || c.noFaults || scale.Quiet != 0 {
 		return o
@@ -112,7 +112,7 @@ func (c Config) rounds(scale timescale.Scale, plan faults.Plan, build func(w *si
 }
 
 // withBudget is the measured scale with the age and the budget of boots of a seed of Standard.
-func (c Config) withBudget(m *measured, plan faults.Plan, recipe schedule.Recipe) timescale.Scale {
+func (c resolved) withBudget(m *measured, plan faults.Plan, recipe schedule.Recipe) timescale.Scale {
 	scale, rules := m.scale, plan.Rules()
 	if !rules.Has(semantics.FaultsAfterClients) {
 		scale.Chaos, scale.LateWork = scale.Chaos-scale.LateWork, 0
@@ -146,7 +146,7 @@ func (r *runner) warnOfControl() {
 }
 
 // controlWarnings are those of the run of guests that had no faults, which has been made.
-func (c Config) controlWarnings() (all []string) {
+func (c resolved) controlWarnings() (all []string) {
 	if c.measured.control.Coverage == nil {
 		return nil
 	}
@@ -161,7 +161,7 @@ func (c Config) controlWarnings() (all []string) {
 
 // scaled derives the durations that are zero from a time scale. The longest fault lasts 4 timeouts. Without guests,
 // the recovery phase is longer than the fault phase by 10 timeouts and Faults.Long.
-func (c Config) scaled(s timescale.Scale) Config {
+func (c resolved) scaled(s timescale.Scale) resolved {
 	world := s.Apply(sim.Config{Net: c.Net, Disk: c.Disk})
 	c.Net, c.Disk, c.Adapt = world.Net, world.Disk, false
 	m := &c.Faults
@@ -184,6 +184,6 @@ func (c Config) scaled(s timescale.Scale) Config {
 }
 
 // hopeless reports whether every operation of a test without a probe gives the same error, even without faults.
-func (c Config) hopeless() bool {
+func (c resolved) hopeless() bool {
 	return c.measured != nil && c.Probe == nil && c.measured.control.Hopeless
 }

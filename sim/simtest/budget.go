@@ -34,7 +34,7 @@ func (r *runner) newBudget(o order, began, deadline time.Time) *budget {
 	switch {
 	case o.keepOn > 0:
 		b.Until = began.Add(o.keepOn)
-	case r.cfg.standard && r.cfg.Seeds == standardSeeds && !o.chosen && o.cpuTime == 0:
+	case r.cfg.hasDefaultBudget() && !o.chosen && o.cpuTime == 0:
 		b.CPU, spare = hunt.DefaultCPULimit(), deadline.Sub(b.Began)/2
 	}
 	if !deadline.IsZero() {

@@ -44,7 +44,7 @@ func TestBudgetEndsASweep(t *testing.T) {
 		"SIM_CPU_TIME and SIM_TIME": {Config{}, order{cpuTime: 7 * s, keepOn: 90 * s}, s, s, 0, 7, hunt.BudgetSpent},
 		"a model of the test's own": {Config{Seeds: standardSeeds}, order{}, s, s, 0, 1000, hunt.GoesOn},
 	} {
-		r := &runner{cfg: c.cfg, meter: ticking(c.wall, c.cpu)}
+		r := &runner{cfg: c.cfg.complete(), meter: ticking(c.wall, c.cpu)}
 		var deadline time.Time
 		if c.timeout > 0 {
 			deadline = midnight.Add(c.timeout)
@@ -60,7 +60,7 @@ func TestBudgetEndsASweep(t *testing.T) {
 }
 
 func TestOnlyWorkEndsASweepThatAwaitsCoverage(t *testing.T) {
-	b := (&runner{cfg: Standard(), meter: ticking(time.Hour, time.Hour)}).newBudget(order{}, midnight, time.Time{})
+	b := (&runner{cfg: Standard().complete(), meter: ticking(time.Hour, time.Hour)}).newBudget(order{}, midnight, time.Time{})
 	if slow, worked := b.After(0, true), b.After(hunt.DefaultCPUTime, true); slow != hunt.GoesOn || worked != hunt.BudgetSpent {
 		t.Errorf("got the reasons %d on a slow machine and %d after the guests' work, want %d and %d", slow, worked, hunt.GoesOn, hunt.BudgetSpent)
 	}

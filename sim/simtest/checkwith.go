@@ -27,8 +27,8 @@ func CheckWith[In any](t *testing.T, cfg Config, inputs *rapid.Generator[In], bu
 	if cfg.System != nil || inputs == nil || build == nil {
 		t.Fatal("simtest: CheckWith needs a generator and a function that builds the world, and takes no Config.System")
 	}
-	cfg.input = inputOf(inputs, build)
 	h := &inputSearch{search: newSearch(t, cfg, nil), t: t, searched: map[[2]int]bool{}, extents: map[string]extent{}}
+	h.cfg.input = inputOf(inputs, build)
 	h.check(t, func(t *rapid.T) {
 		t.Helper()
 		seed := seeds().Draw(t, "seed")
@@ -51,7 +51,7 @@ func inputOf[In any](inputs *rapid.Generator[In], build func(w *sim.World, in In
 	in.ofSeed = func(seed uint64) (string, error) {
 		return encode(inputs.Example(int(seed / seedsPerInput % math.MaxInt32)))
 	}
-	in.bind = func(c Config, text string) (Config, func(w *sim.World), error) {
+	in.bind = func(c resolved, text string) (resolved, func(w *sim.World), error) {
 		mu.Lock()
 		defer mu.Unlock()
 		if text != latest {

@@ -18,7 +18,7 @@ import (
 type input struct {
 	param string
 	// bind returns the test for a stored value.
-	bind func(c Config, text string) (Config, func(w *sim.World), error)
+	bind func(c resolved, text string) (resolved, func(w *sim.World), error)
 	// ofSeed is the value for a plan that has none, as in simctl hunt --test.
 	ofSeed func(seed uint64) (string, error)
 }
@@ -30,7 +30,7 @@ const (
 )
 
 // bound is the test for the input of a plan, with that input.
-func (c Config) bound(plan faults.Plan) (_ Config, build func(w *sim.World), stored faults.Param, err error) {
+func (c resolved) bound(plan faults.Plan) (_ resolved, build func(w *sim.World), stored faults.Param, err error) {
 	in := c.input
 	text, ok := plan.Param(in.param)
 	if !ok {
@@ -45,8 +45,8 @@ func (c Config) bound(plan faults.Plan) (_ Config, build func(w *sim.World), sto
 	return c, build, faults.Param{Name: in.param, Value: text}, err
 }
 
-// systemWithInput is Config.system for a test that has an input.
-func (c Config) systemWithInput(plan faults.Plan) (*run.System, []faults.Param, error) {
+// systemWithInput is resolved.system for a test that has an input.
+func (c resolved) systemWithInput(plan faults.Plan) (*run.System, []faults.Param, error) {
 	c, build, stored, err := c.bound(plan)
 	if err != nil {
 		return nil, nil, err

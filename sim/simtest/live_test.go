@@ -165,7 +165,7 @@ func TestLiveExemptsServers(t *testing.T) {
 		}
 		seen.enter(o)
 	}
-	contains(t, seen.covered(Config{}), "stopped by the liveness check: n2 in ", ", n3 in ", ", n4 in ")
+	contains(t, seen.covered(resolved{}), "stopped by the liveness check: n2 in ", ", n3 in ", ", n4 in ")
 }
 
 func TestLiveRejectsBadExemptions(t *testing.T) {

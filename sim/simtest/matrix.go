@@ -18,7 +18,7 @@ import (
 )
 
 // matrixOf is the fault matrix that the seed of a plan sees, or nil.
-func (c Config) matrixOf(plan faults.Plan, build func(w *sim.World)) *matrix.Matrix {
+func (c resolved) matrixOf(plan faults.Plan, build func(w *sim.World)) *matrix.Matrix {
 	if plan.Faults != nil || !plan.Rules().Has(semantics.BaselineComparison) {
 		return nil
 	}
@@ -26,7 +26,7 @@ func (c Config) matrixOf(plan faults.Plan, build func(w *sim.World)) *matrix.Mat
 }
 
 // matrix is the fault matrix of a test that has only a probe; nil for any other.
-func (c Config) matrix(build func(w *sim.World)) *matrix.Matrix {
+func (c resolved) matrix(build func(w *sim.World)) *matrix.Matrix {
 	m := c.measure(build)
 	if test := c.scheduled(m.control); test.Kind != schedule.ProbeOnly || !test.Episodes {
 		return nil

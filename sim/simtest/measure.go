@@ -38,7 +38,7 @@ type measured struct {
 }
 
 // onDate returns the test with the date of a plan. What a run without faults shows may depend on that, as with a certificate.
-func (c Config) onDate(date time.Time) Config {
+func (c resolved) onDate(date time.Time) resolved {
 	if date.IsZero() || date.Equal(c.Date) || c.measured == nil {
 		return c
 	}
@@ -54,7 +54,7 @@ type measurement struct {
 }
 
 // measure makes the runs without faults, once.
-func (c Config) measure(build func(w *sim.World)) *measured {
+func (c resolved) measure(build func(w *sim.World)) *measured {
 	m := c.measured
 	m.once.Do(func() {
 		take := func(build func(*sim.World)) (x measurement, keep bool) {
@@ -87,7 +87,7 @@ func (c Config) measure(build func(w *sim.World)) *measured {
 }
 
 // measurable is the test without its faults.
-func (c Config) measurable(build func(w *sim.World)) timescale.Test {
+func (c resolved) measurable(build func(w *sim.World)) timescale.Test {
 	test := timescale.Test{
 		World: sim.Config{Net: c.Net, Disk: c.Disk, Date: c.Date},
 		Build: func(w *sim.World) {

@@ -77,7 +77,7 @@ func TestStandardReportsOnlyEffectiveFaults(t *testing.T) {
 
 // The clients of this test are busy for a small part of the adapted fault phase.
 func TestGeneratedPlansFitTheClientsBusyTime(t *testing.T) {
-	space, err := standardKV().space(func(w *sim.World) { putTo(true)(t, w) })
+	space, err := standardKV().complete().space(func(w *sim.World) { putTo(true)(t, w) })
 	if err != nil || space.Chaos <= 0 || space.Chaos > 2*time.Second {
 		t.Errorf("faults are spread over %v (%v), want about the one second that the client takes", space.Chaos, err)
 	}

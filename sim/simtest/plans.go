@@ -40,7 +40,7 @@ const mostFaults = 12
 // It sees no protocol, so for cfg.Adapt it assumes timeouts of 100ms.
 // It sees no guests either, so it generates no stalls, and no crashes with the model keep-sectors.
 func Plans(cfg Config, servers int) *rapid.Generator[faults.Plan] {
-	return plansOf(cfg.withoutGuests(), servers)
+	return plansOf(cfg.withoutGuests().complete(), servers)
 }
 
 // withoutGuests leaves out the faults that only guests have.
@@ -54,9 +54,9 @@ func (c Config) withoutSockets() Config {
 	return c.Without("hold_connection", "reset_connection", "drop_connection", "freeze")
 }
 
-func plansOf(cfg Config, servers int) *rapid.Generator[faults.Plan] {
+func plansOf(cfg resolved, servers int) *rapid.Generator[faults.Plan] {
 	var params []faults.Param
-	if cfg = cfg.complete(); cfg.Adapt {
+	if cfg.Adapt {
 		cfg, params = cfg.scaled(timescale.Default), timescale.Default.List()
 	}
 	model := cfg.Faults
@@ -64,7 +64,7 @@ func plansOf(cfg Config, servers int) *rapid.Generator[faults.Plan] {
 		panic(fmt.Sprintf("simtest: %v", cfg.inFaults(err)))
 	}
 	model.Servers = servers
-	entries := rapid.SliceOfN(entry(cfg, servers), 0, mostFaults)
+	entries := rapid.SliceOfN(entry(cfg.Config, servers), 0, mostFaults)
 	return rapid.Custom(func(t *rapid.T) faults.Plan {
 		plan := faults.Plan{Version: faults.Version, Params: params, Faults: []faults.Entry{}}
 		if len(model.Kinds) > 0 {
@@ -101,7 +101,7 @@ func below(n int64) *rapid.Generator[int64] {
 
 // space is where plans for c are drawn from: a Config with the fault model and the chaos of
 // the world that build makes. An error says why no plan could be drawn.
-func (c Config) space(build func(w *sim.World)) (Config, error) {
+func (c resolved) space(build func(w *sim.World)) (resolved, error) {
 	if c.Script != nil {
 		return c, errors.New("Config.Script fixes the faults of every run, so there are no plans to generate; use Run, or remove Script")
 	}
@@ -109,7 +109,7 @@ func (c Config) space(build func(w *sim.World)) (Config, error) {
 		return c, err
 	}
 	c.listsFaults = true
-	system, _, err := c.complete().system(faults.Plan{}, build)
+	system, _, err := c.system(faults.Plan{}, build)
 	if err != nil {
 		return c, err
 	}
@@ -121,17 +121,17 @@ func (c Config) space(build func(w *sim.World)) (Config, error) {
 	if err := model.CheckWorld(model.Servers); err != nil {
 		return c, c.inFaults(err)
 	}
-	space := Config{Faults: model, Chaos: system.Chaos}
+	space := Config{Faults: model, Chaos: system.Chaos}.complete()
 	if system.Script != nil {
 		space.Script = system.Script(1)
 	}
 	if len(w.Internals().Guests()) == 0 {
-		space = space.withoutGuests()
+		space.Config = space.withoutGuests()
 	} else if !slices.ContainsFunc(w.Internals().Guests(), (*guests.Machine).Native) {
-		space = space.Without("kill_child")
+		space.Config = space.Without("kill_child")
 	}
 	if !guests.KindsOf(w.Internals().Guests()).Sockets() {
-		space = space.withoutSockets()
+		space.Config = space.withoutSockets()
 	}
 	adapts := c.Adapt && c.Chaos == 0
 	if !adapts && len(w.Internals().Guests()) == 0 && system.Setup == nil && c.AtRest == nil && system.Audit == nil {

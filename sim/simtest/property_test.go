@@ -346,7 +346,7 @@ func twoClocks(bound time.Duration) func(w *sim.World) {
 
 func TestClockSkewReachesItsBoundsAndNoMore(t *testing.T) {
 	for _, cfg := range []Config{Standard(), storm} {
-		cfg = cfg.WithClockSkew(0, time.Second).complete()
+		cfg = cfg.WithClockSkew(0, time.Second)
 		if o := Try(cfg, 3, twoClocks(2*time.Second-1)); !o.Failed() {
 			t.Errorf("the clocks of seed 3 are not at opposite bounds: %#v", o.Plan)
 		}

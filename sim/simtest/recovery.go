@@ -22,7 +22,7 @@ import (
 )
 
 // addProbe follows the function that builds a world.
-func (c Config) addProbe(w *sim.World) {
+func (c resolved) addProbe(w *sim.World) {
 	if c.Probe == nil {
 		return
 	}
@@ -38,7 +38,7 @@ func withoutProbe(h []history.Op) []history.Op {
 }
 
 // baselines are those of the test. With a probe, the run that measures it has mostly made the first.
-func (c Config) baselines(build func(w *sim.World)) recovery.Baselines {
+func (c resolved) baselines(build func(w *sim.World)) recovery.Baselines {
 	return recovery.Baselines{Cache: &c.measured.baselines, Learn: func(length recovery.Length) *recovery.Baseline {
 		m := c.measure(build)
 		if b := m.baselines.Known(length); b != nil {
@@ -57,7 +57,7 @@ func (c Config) baselines(build func(w *sim.World)) recovery.Baselines {
 }
 
 // checksOf are those of a plan with a scale.
-func (c Config) checksOf(scale timescale.Scale, plan faults.Plan, build func(w *sim.World)) recovery.Checks {
+func (c resolved) checksOf(scale timescale.Scale, plan faults.Plan, build func(w *sim.World)) recovery.Checks {
 	checks := recovery.Checks{Longer: c.baselines(build), Longest: c.longestOutage()}
 	if c.Probe != nil || scale.Lead > 0 {
 		checks.Baseline = checks.Longer.Get(recovery.First(plan.Rules()))
@@ -67,7 +67,7 @@ func (c Config) checksOf(scale timescale.Scale, plan faults.Plan, build func(w *
 }
 
 // recoveryLimits says what the checks compare with, and what they cannot see.
-func (c Config) recoveryLimits() string {
+func (c resolved) recoveryLimits() string {
 	b := c.learned()
 	if b == nil || b.Unfit != "" {
 		return ""
@@ -94,12 +94,12 @@ func (c Config) recoveryLimits() string {
 }
 
 // longestOutage keeps to the lengths that the test has set.
-func (c Config) longestOutage() time.Duration {
+func (c resolved) longestOutage() time.Duration {
 	return cmp.Or(max(c.Faults.Long, c.Faults.Most), c.Chaos, recovery.LongOutage)
 }
 
 // learned is the baseline of a test that has needed one, or nil.
-func (c Config) learned() *recovery.Baseline {
+func (c resolved) learned() *recovery.Baseline {
 	if c.measured == nil {
 		return nil
 	}
@@ -107,7 +107,7 @@ func (c Config) learned() *recovery.Baseline {
 }
 
 // unrecovered says why a test of guests has not checked that they recover, or only in part.
-func (c Config) unrecovered() (lines []string) {
+func (c resolved) unrecovered() (lines []string) {
 	b, addProbe := c.learned(), advice.AddProbe.After("; ", c.audience)
 	switch {
 	case b == nil && c.measured.control.UsesTCP:
@@ -155,7 +155,7 @@ func warningFile(plan faults.Plan, cause string) (string, error) {
 }
 
 // messages is how many a run without faults has. The probe runs once in that which measures, and several times in a seed.
-func (c Config) messages(control timescale.Control) int {
+func (c resolved) messages(control timescale.Control) int {
 	const rounds = 8
 	if c.Probe != nil && control.Clients == 1 {
 		return control.Messages * rounds

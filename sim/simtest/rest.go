@@ -14,7 +14,7 @@ import (
 
 // stated is what Config.AtRest states, or nil. A server that has restarted shows its work within a timeout; 0:
 // that is not known.
-func (c Config) stated(timeout time.Duration) *run.Rest {
+func (c resolved) stated(timeout time.Duration) *run.Rest {
 	if c.AtRest == nil {
 		return nil
 	}
@@ -30,7 +30,7 @@ const (
 )
 
 // watches reports whether a plan is one of those seeds. It has no parameters, so the runs without faults have been made.
-func (c Config) watches(plan faults.Plan) bool {
+func (c resolved) watches(plan faults.Plan) bool {
 	return c.AtRest == nil && c.standard && c.summarized && len(plan.Params) == 0 && plan.Faults == nil &&
 		plan.Seed%watchEvery == 1 && c.measured.idle.Known
 }
@@ -57,7 +57,7 @@ func (all *restless) enter(r *run.Result) {
 	}
 }
 
-func (all restless) warn(out *strings.Builder, cfg Config) {
+func (all restless) warn(out *strings.Builder, cfg resolved) {
 	for _, what := range slices.Sorted(maps.Keys(all)) {
 		s := all[what]
 		fmt.Fprintf(out, "  %-12sin %s, %s; seed %d: %s\n", "warning", count(s.runs, "healed run"), what, s.seed, s.example)

@@ -13,7 +13,7 @@ import (
 )
 
 // scheduled describes the test to the schedule. It assumes that the load turns out fit for episodes.
-func (c Config) scheduled(control timescale.Control) schedule.Test {
+func (c resolved) scheduled(control timescale.Control) schedule.Test {
 	test := schedule.Test{Episodes: c.allowsEpisodes(control), Costly: control.Cost.HasCostlyEpisodes()}
 	switch {
 	case c.Probe != nil && control.Clients == 1:
@@ -25,7 +25,7 @@ func (c Config) scheduled(control timescale.Control) schedule.Test {
 }
 
 // allowsEpisodes reports whether the settings of the test and its run without faults leave room for episodes.
-func (c Config) allowsEpisodes(control timescale.Control) bool {
+func (c resolved) allowsEpisodes(control timescale.Control) bool {
 	m := c.Faults
 	plansFaults := c.standard && m.Scenes && m.Patterns && len(m.Kinds) > 0
 	fixedFaults := c.Script != nil || c.listsFaults || c.noFaults
@@ -38,7 +38,7 @@ func (c Config) allowsEpisodes(control timescale.Control) bool {
 
 // scheduleOf is the test as the seed of a plan sees it. A baseline is expensive, so only a seed that is due for
 // episodes makes one, to learn whether the load is fit for them.
-func (c Config) scheduleOf(plan faults.Plan, build func(w *sim.World)) schedule.Test {
+func (c resolved) scheduleOf(plan faults.Plan, build func(w *sim.World)) schedule.Test {
 	test := c.scheduled(c.measure(build).control)
 	test.Batches = c.matrixOf(plan, build).Seeds()
 	if test.Recipe(plan.Seed).Episodes == "" {
@@ -53,7 +53,7 @@ func (c Config) scheduleOf(plan faults.Plan, build func(w *sim.World)) schedule.
 func fitsEpisodes(b *recovery.Baseline) bool { return b.Unfit == "" && len(b.Requests) > 0 }
 
 // unreached names the recipes that the test allows, and that no run has taken. It is nil if the runs follow no schedule.
-func (c Config) unreached(taken []run.Counted) (names []string) {
+func (c resolved) unreached(taken []run.Counted) (names []string) {
 	if len(taken) == 0 || c.measured == nil {
 		return nil
 	}
@@ -71,7 +71,7 @@ func (c Config) unreached(taken []run.Counted) (names []string) {
 	return names
 }
 
-func (c Config) allowsTheme(theme schedule.Theme) bool {
+func (c resolved) allowsTheme(theme schedule.Theme) bool {
 	kind := faults.Kind(theme.Needs())
 	if kind == "crash" && c.Faults.MaxDown == 0 {
 		return false

@@ -54,7 +54,7 @@ func cataloging(readyAfter time.Duration) func(*sim.World) {
 func setUp() Config {
 	cfg := Standard().WithClientCrashes()
 	cfg.Setup, cfg.Judge = sim.Go(fillCatalog), Linearizable(spec.KV())
-	return cfg.complete()
+	return cfg
 }
 
 func TestSetupComesFirstAndIsDurable(t *testing.T) {
@@ -162,7 +162,7 @@ func TestHandlersWithoutASetupHaveNoNewPhase(t *testing.T) {
 }
 
 func TestRapidPlansFollowTheSetup(t *testing.T) {
-	space, err := setUp().space(cataloging(time.Second))
+	space, err := setUp().complete().space(cataloging(time.Second))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -107,7 +107,7 @@ func (s *sightings) fail(t testing.TB, sweep *hunt.Sweep, seeds string) {
 }
 
 // covered is what the runs have exercised, in lines.
-func (s *sightings) covered(cfg Config) string {
+func (s *sightings) covered(cfg resolved) string {
 	var out strings.Builder
 	coverage := s.coverage
 	if cfg.Faults.Scenes {
@@ -133,7 +133,7 @@ func (s *sightings) covered(cfg Config) string {
 }
 
 // ran says how much was simulated, and what was checked.
-func (s *sightings) ran(out *strings.Builder, cfg Config) {
+func (s *sightings) ran(out *strings.Builder, cfg resolved) {
 	if s.coverage.Runs == 0 {
 		return
 	}

@@ -22,7 +22,7 @@ func (c Config) WithClockSkew(driftPPM int64, offset time.Duration) Config {
 }
 
 // exactClientsWarning is the warning of a test whose clock faults spare a client that uses its clock; nil if there is none.
-func (c Config) exactClientsWarning(build func(w *sim.World)) []string {
+func (c resolved) exactClientsWarning(build func(w *sim.World)) []string {
 	clocks := func(k faults.Kind) bool { return k == "clock_drift" || k == "clock_offset" }
 	switch {
 	case !c.exactClients || c.Faults.ClockSkew || c.audience != advice.GoTest:
@@ -38,7 +38,7 @@ func (c Config) exactClientsWarning(build func(w *sim.World)) []string {
 }
 
 // clockUseOfClients says how a client depends on its clock in a short run without faults, or "".
-func (c Config) clockUseOfClients(build func(w *sim.World)) (use string) {
+func (c resolved) clockUseOfClients(build func(w *sim.World)) (use string) {
 	observe := func(w *sim.World, id sim.NodeID) {
 		switch {
 		case !id.IsClient():

@@ -240,7 +240,7 @@ func (r *runner) subject(t testing.TB) reduce.Subject {
 }
 
 // sizes are those of Config.System; nil if it has none.
-func (c Config) sizes() reduce.Sizes {
+func (c resolved) sizes() reduce.Sizes {
 	sizes, _ := c.System.(reduce.Sizes)
 	return sizes
 }

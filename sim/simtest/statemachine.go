@@ -46,8 +46,9 @@ func CheckStateMachine[Op any](t *testing.T, cfg Config, m StateMachine[Op], act
 	case cfg.System != nil || cfg.Script != nil || cfg.Setup != nil || cfg.Probe != nil:
 		t.Fatal("simtest: the actions of CheckStateMachine decide the whole run; remove System, Script, Setup and Probe from its Config")
 	}
-	cfg.Faults, cfg.input = faults.Model{}, m.input()
+	cfg.Faults = faults.Model{}
 	h := newSearch(t, cfg, nil)
+	h.cfg.input = m.input()
 	h.check(t, func(t *rapid.T) {
 		t.Helper()
 		c := newCluster(t, h, m)
@@ -94,7 +95,7 @@ func (m StateMachine[Op]) input() *input {
 	in.ofSeed = func(uint64) (string, error) {
 		return "", errors.New("only rapid generates the actions of a state machine; run go test, and use a plan that it saves")
 	}
-	in.bind = func(c Config, text string) (Config, func(w *sim.World), error) {
+	in.bind = func(c resolved, text string) (resolved, func(w *sim.World), error) {
 		s, err := decode[timetable[Op]](text)
 		if err = firstError(err, s.check(m.Clients)); err != nil {
 			return c, nil, err

@@ -60,8 +60,8 @@ func TestSummaryListsOnlyWhatWasChecked(t *testing.T) {
 					}
 				}))
 			}
-			contains(t, s.covered(c.cfg), "checked     "+c.checked)
-			if got := strings.Join(s.untested(Config{}), "\n"); !strings.Contains(got, c.missing) || c.missing == "" && got != "" {
+			contains(t, s.covered(c.cfg.complete()), "checked     "+c.checked)
+			if got := strings.Join(s.untested(resolved{}), "\n"); !strings.Contains(got, c.missing) || c.missing == "" && got != "" {
 				t.Errorf("not tested: got %q, want %q", got, c.missing)
 			}
 		})

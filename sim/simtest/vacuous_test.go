@@ -42,7 +42,7 @@ func TestVacuousModelsAreErrors(t *testing.T) {
 				t.Errorf("%s says %q, want %q", how, said, want)
 			}
 		}
-		if _, err := under(m).space(build); err == nil || !strings.Contains("simtest: "+err.Error(), want) {
+		if _, err := under(m).complete().space(build); err == nil || !strings.Contains("simtest: "+err.Error(), want) {
 			t.Errorf("Check and Fuzz say %v, want %q", err, want)
 		}
 	}

@@ -49,7 +49,7 @@ func Weaken(t *testing.T, cfg Config, build func(w *sim.World), own ...Weakening
 	if r.served(t) || o.plan != "" {
 		return out
 	}
-	test, err := cfg.weakened(build, own)
+	test, err := cfg.complete().weakened(build, own)
 	if err != nil {
 		fatalf(t, "simtest: %v", err)
 	}
@@ -71,11 +71,10 @@ func Weaken(t *testing.T, cfg Config, build func(w *sim.World), own ...Weakening
 }
 
 // weakened prepares the runs.
-func (c Config) weakened(build func(w *sim.World), own []Weakening) (*weaken.Test, error) {
+func (c resolved) weakened(build func(w *sim.World), own []Weakening) (*weaken.Test, error) {
 	if err := c.check(); err != nil {
 		return nil, err
 	}
-	c = c.complete()
 	system, params, err := c.system(faults.Plan{}, build)
 	if err != nil {
 		return nil, err

@@ -67,7 +67,7 @@ func TestWantFailsForWhatNobodyNotices(t *testing.T) {
 // Own weakenings need something that takes a guarantee away, and names.
 func TestEmptyWeakening(t *testing.T) {
 	cfg, build := pingers(false)
-	if _, err := cfg.weakened(build, []Weakening{{Name: "nothing"}}); err == nil || !strings.Contains(err.Error(), `"nothing" needs a name, and a Build`) {
+	if _, err := cfg.complete().weakened(build, []Weakening{{Name: "nothing"}}); err == nil || !strings.Contains(err.Error(), `"nothing" needs a name, and a Build`) {
 		t.Errorf("got %v", err)
 	}
 }
@@ -79,7 +79,7 @@ func TestWeakeningsOfDefinition(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	test, err := Config{System: listing{system}, Seeds: 1}.weakened(nil, nil)
+	test, err := Config{System: listing{system}, Seeds: 1}.complete().weakened(nil, nil)
 	if err != nil || len(test.Weakenings) != 1 || test.Weakenings[0].Name != "own" {
 		t.Fatalf("got %v, %v", test, err)
 	}
@@ -92,7 +92,7 @@ func TestWeakeningsOfDefinition(t *testing.T) {
 func TestWeakenedRunsHaveTheLimitOfHangs(t *testing.T) {
 	cfg, build := pingers(false)
 	cfg.Hang = -1
-	test, err := cfg.weakened(build, nil)
+	test, err := cfg.complete().weakened(build, nil)
 	if err != nil || test.Options.Hang != cfg.Hang {
 		t.Errorf("got %+v and the error %v, want runs without a limit", test, err)
 	}

@@ -1,0 +1,64 @@
+package simtest
+
+import (
+	"time"
+
+	"distsim/internal/advice"
+	"distsim/internal/hunt"
+	"distsim/sim"
+)
+
+// resolved is a Config with its defaults filled in, and with what its test adds at run time.
+type resolved struct {
+	Config
+
+	guessesQuiet     bool // Quiet was zero
+	repeatsByDefault bool // Repeat was zero
+
+	audience advice.Audience // of messages
+	input    *input          // nil: its world has none
+	measured *measured       // shared by the runs of one test; nil without Adapt
+
+	noFaults    bool // SIM_NO_FAULTS or --no-faults is set
+	listsFaults bool // its runs only measure the space of listed plans
+	summarized  bool // its runs are those of a test, which can warn
+
+	// Of a state machine.
+	drain    time.Duration // in place of Quiet, for the clients alone
+	minChaos time.Duration
+
+	// Of the plans that rapid generates.
+	start     sim.Time
+	semantics int
+}
+
+const (
+	defaultSeeds = 100
+	repeatedFrom = 50 // seeds: shorter tests repeat none unless they say so
+	defaultPhase = 10 * time.Second
+)
+
+// complete resolves the Config for one test.
+func (c Config) complete() resolved {
+	r := resolved{Config: c, guessesQuiet: c.Quiet == 0}
+	if r.Seeds == 0 {
+		r.Seeds = defaultSeeds
+	}
+	if r.Repeat == 0 && r.Seeds >= repeatedFrom {
+		r.Repeat, r.repeatsByDefault = hunt.RepeatedSeeds, true
+	}
+	if r.Adapt {
+		r.measured = &measured{}
+		return r
+	}
+	if r.Chaos == 0 {
+		r.Chaos = defaultPhase
+	}
+	if r.Quiet == 0 {
+		r.Quiet = defaultPhase
+	}
+	return r
+}
+
+// hasDefaultBudget reports whether the test stops after the CPU time that [Standard] documents.
+func (c Config) hasDefaultBudget() bool { return c.standard && c.Seeds == standardSeeds }
