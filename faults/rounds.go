@@ -11,6 +11,16 @@ import (
 // them: after a partition, a heartbeat or a refusal tells a stale leader the truth. So rounds act on single types of
 // messages between servers, whose fields they never read. The ingredients hinder each other, so each seed has only some.
 
+// RoundMode says whether some seeds play rounds; see Model.RoundMode.
+type RoundMode uint8
+
+const (
+	RoundsByDefault       RoundMode = iota // only in a simtest.Config with VarySeeds
+	RoundsOn                               // with every ingredient that the model allows
+	RoundsWithoutOmission                  // likewise, but no message is lost because of its type
+	RoundsOff
+)
+
 // roundStyle is the part of a style for rounds. Chances are in percent.
 type roundStyle struct {
 	optional  int // that a type of messages which operations do not need is omitted throughout the run
@@ -18,6 +28,8 @@ type roundStyle struct {
 	omissions int // that a round omits one type on one link, for each type and link
 	stale     int // that a round keeps a duplicate of a message, to deliver it just before a later one of its type
 	replies   int // that servers restart right after they have sent a type of reply
+
+	essential []string // the types that are not optional
 }
 
 // useRounds turns a style of scenes into one of rounds.
@@ -32,6 +44,9 @@ func (st *style) useRounds(m Model, w *sim.World) {
 	}
 	if m.Rounds.Lasting {
 		st.rounds.optional = oneOf(r, 0, 60, 100, 100)
+	}
+	if m.Rounds.Essential != nil {
+		st.rounds.essential = m.Rounds.Essential()
 	}
 	if mayStraggle(m, w) && (Straggler{Duplicate: true}).Within(m) == nil {
 		st.rounds.stale = oneOf(r, 0, 0, 70)
@@ -114,7 +129,7 @@ func (s *scenes) typeNamed(name string) *messageType {
 	}
 	r := &stream{seed: s.rand.seed, name: "type " + name}
 	t := messageType{name: name}
-	t.omitted = r.chance(s.rounds.optional) && !slices.Contains(s.model.Rounds.Essential, name)
+	t.omitted = r.chance(s.rounds.optional) && !slices.Contains(s.rounds.essential, name)
 	t.restarts = r.chance(s.rounds.replies)
 	if t.omitted {
 		x.due = append(x.due, action{begin: Filter{Type: name, From: s.w.Servers(), To: s.w.Servers()}, lasts: forGood})

@@ -67,7 +67,7 @@ func drawStyle(m Model, w *sim.World, seed uint64) (st style, ok bool) {
 	st.rand = stream{seed: seed, name: "style"}
 	r := &st.rand
 	st.drawLength(m, seed)
-	if m.Scenes && m.Servers > 1 && m.Rounds.Has(seed) {
+	if m.Scenes && !m.OnlyPatterns && m.Servers > 1 && m.Rounds.Has(seed) && len(w.Internals().Guests()) == 0 {
 		st.useRounds(m, w)
 		return st, true
 	}

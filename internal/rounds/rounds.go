@@ -1,4 +1,4 @@
-// Package rounds is what a standard test of handlers tells the fault planner for its search for bugs of consensus.
+// Package rounds is what a test or scenario of handlers tells the fault planner for its search for bugs of consensus.
 // The planner is in package faults. It plays rounds: scenes that omit single types of messages on single links.
 package rounds
 
@@ -10,8 +10,11 @@ type Options struct {
 	Omission bool // messages may be lost by their type, which allows the fault filter
 	Lasting  bool // such a filter may outlast the model's longest fault
 
-	Peers     bool     // the servers talk to each other; otherwise no seed has rounds
-	Essential []string // the types of messages between them without which operations stop succeeding
+	Peers bool // the servers talk to each other; otherwise no seed has rounds
+
+	// Essential lists the types of messages between them without which operations stop succeeding; nil: there are none.
+	// Its first call may run the system.
+	Essential func() []string
 }
 
 // share is the percentage of seeds that have rounds.

@@ -17,7 +17,7 @@ var errBlackBoxElsewhere = errors.New("a black-box hunt needs a scenario of this
 // on the script or on an invariant, and its required coverage on the script, so neither is required.
 func (s *Scenario) unscripted() *Scenario {
 	out := *s
-	out.Script = nil
+	out.Script, out.scripted = nil, s
 	out.Declare = func(v Values) Declaration {
 		d := s.Declare(v)
 		if s.Script != nil {

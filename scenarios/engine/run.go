@@ -141,6 +141,7 @@ func (s *Scenario) System(given []faults.Param) (*run.System, []faults.Param, er
 	if s.Audit != nil {
 		system.Audit = func() sim.Node { return s.Audit(values) }
 	}
+	system.Model.Rounds = s.rounds(system, values)
 	return system, planParams(values), nil
 }
 

@@ -101,6 +101,8 @@ type Scenario struct {
 
 	// Test is set, beside Elsewhere, for a test that simctl runs. It is not part of the API.
 	Test hunt.Test
+
+	scripted *Scenario // of which this is a copy for a black-box run; nil: none
 }
 
 // Build is what a scenario's Build gets to work with.

@@ -10,6 +10,7 @@ import (
 	"distsim/internal/advice"
 	"distsim/internal/recovery"
 	"distsim/internal/rounds"
+	"distsim/internal/rounds/survey"
 	"distsim/internal/schedule"
 	"distsim/internal/semantics"
 	"distsim/sim"
@@ -66,7 +67,7 @@ func (c resolved) adapted(plan faults.Plan, build func(w *sim.World)) (*run.Syst
 		control := c.measure(build).control
 		startup, scale.Awaited = control.Startup, control.Awaited
 		scale.Test = c.scheduleOf(plan, build)
-		maySpare := c.standard && c.Probe == nil && plan.Rules().Has(semantics.SpareFirstOperation) && control.HasFewOperations()
+		maySpare := c.VarySeeds && c.Probe == nil && plan.Rules().Has(semantics.SpareFirstOperation) && control.HasFewOperations()
 		scale.SparesFirst = maySpare && scale.Test.Recipe(plan.Seed).SparesFirst
 		scale.KeepsRecords = c.audience == advice.Compose && (c.Probe != nil || control.Cost.SharesBoots())
 	} else if scale.Awaited != nil {
@@ -87,12 +88,14 @@ func (c resolved) adapted(plan faults.Plan, build func(w *sim.World)) (*run.Syst
 // rounds is what the test allows of the search for bugs of consensus. Guests have themes instead.
 func (c resolved) rounds(scale timescale.Scale, plan faults.Plan, build func(w *sim.World)) (o rounds.Options) {
 	m := c.Faults
-	if !c.standard || c.listsFaults || !m.Scenes || len(m.Kinds) == 0 || c.noFaults || scale.Quiet != 0 {
+	if !m.Scenes || c.listsFaults || c.noFaults || scale.Quiet != 0 {
 		return o
 	}
-	o.Omission = !c.noFilters && !c.Net.FIFO && m.Allows("loss") && m.LossPPM >= standardLoss && m.Allows("partition")
-	o.Lasting = o.Omission && m.Most == 0
-	if plan.Faults != nil || c.Script != nil {
+	m.RoundMode = c.roundMode()
+	o, ok := survey.Allowed(m, c.Net)
+	o.Lasting = o.Lasting && m.Most == 0 // with Adapt, a Most that is set is an assumption of the test
+	if !ok || plan.Faults != nil || c.Script != nil {
+		o.Peers = false
 		return o
 	}
 	seen := c.measure(build)
@@ -100,13 +103,16 @@ func (c resolved) rounds(scale timescale.Scale, plan faults.Plan, build func(w *
 		o.Events = seen.control.Events
 	}
 	forLeases := m.Allows("clock_drift") && scale.Latency < seen.scale.Latency // the few seeds with a fast network
-	o.Peers = seen.control.PeersTalk && !forLeases && m.Allows("partition") && !m.OnlyPatterns
+	o.Peers = o.Peers && seen.control.PeersTalk && !forLeases
 	ofOtherSeeds := plan.Seed == 0 || len(plan.Params) > 0 // as in Weaken, and in an excerpt
 	if o.Lasting && o.Peers && (o.Has(plan.Seed) || ofOtherSeeds) {
 		seen.calibrated.Do(func() {
-			seen.essential = timescale.Essential(c.measurable(build), seen.scale)
+			test := c.measurable(build)
+			system := run.System{World: seen.scale.FastDisks().Apply(test.World), Chaos: 9 * seen.scale.Timeout, Setup: c.Setup}
+			system.Build = func(s *run.Setup) { test.Build(s.World) }
+			seen.essential = survey.Essential(system, c.Hang)
 		})
-		o.Essential = seen.essential
+		o.Essential = func() []string { return seen.essential }
 	}
 	return o
 }
@@ -117,7 +123,7 @@ func (c resolved) withBudget(m *measured, plan faults.Plan, recipe schedule.Reci
 	if !rules.Has(semantics.FaultsAfterClients) {
 		scale.Chaos, scale.LateWork = scale.Chaos-scale.LateWork, 0
 	}
-	if !c.standard || !rules.Has(semantics.BootBudget) || plan.Faults != nil || c.Script != nil || len(c.Faults.Kinds) == 0 || c.noFaults {
+	if !c.VarySeeds || !rules.Has(semantics.BootBudget) || plan.Faults != nil || c.Script != nil || len(c.Faults.Kinds) == 0 || c.noFaults {
 		return scale
 	}
 	if plan.Start == 0 {

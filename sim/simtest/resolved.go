@@ -61,4 +61,4 @@ func (c Config) complete() resolved {
 }
 
 // hasDefaultBudget reports whether the test stops after the CPU time that [Standard] documents.
-func (c Config) hasDefaultBudget() bool { return c.standard && c.Seeds == standardSeeds }
+func (c Config) hasDefaultBudget() bool { return c.StopEarly && c.Seeds == standardSeeds }

@@ -31,7 +31,7 @@ const (
 
 // watches reports whether a plan is one of those seeds. It has no parameters, so the runs without faults have been made.
 func (c resolved) watches(plan faults.Plan) bool {
-	return c.AtRest == nil && c.standard && c.summarized && len(plan.Params) == 0 && plan.Faults == nil &&
+	return c.AtRest == nil && c.ExtraChecks && c.summarized && len(plan.Params) == 0 && plan.Faults == nil &&
 		plan.Seed%watchEvery == 1 && c.measured.idle.Known
 }
 

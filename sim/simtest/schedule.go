@@ -27,7 +27,7 @@ func (c resolved) scheduled(control timescale.Control) schedule.Test {
 // allowsEpisodes reports whether the settings of the test and its run without faults leave room for episodes.
 func (c resolved) allowsEpisodes(control timescale.Control) bool {
 	m := c.Faults
-	plansFaults := c.standard && m.Scenes && m.Patterns && len(m.Kinds) > 0
+	plansFaults := c.ExtraChecks && m.Scenes && m.Patterns && len(m.Kinds) > 0
 	fixedFaults := c.Script != nil || c.listsFaults || c.noFaults
 	if !plansFaults || fixedFaults || !control.UsesTCP || control.Awaited != nil {
 		return false

@@ -7,6 +7,7 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/guests"
+	"distsim/internal/rounds/survey"
 	"distsim/sim"
 )
 
@@ -43,7 +44,10 @@ func Standard() Config {
 		Seeds: standardSeeds,
 		Adapt: true,
 
-		standard: true,
+		VarySeeds:   true,
+		ExtraChecks: true,
+		StopEarly:   true,
+
 		Faults: faults.Model{
 			Kinds: []faults.Kind{
 				"partition", "partition_one_way", "isolate", "bridge", "majorities_ring", "flap",
@@ -52,7 +56,7 @@ func Standard() Config {
 				"hold_connection", "reset_connection", "freeze",
 			},
 			MaxDown:      anyNumber,
-			LossPPM:      standardLoss,
+			LossPPM:      survey.HeavyLoss,
 			DuplicatePPM: 300_000,
 			Stall:        20 * time.Millisecond,
 			CrashModels:  []sim.CrashModel{sim.LoseAll, sim.KeepPrefix, sim.TornTail, sim.KeepSubset, sim.KeepAll, sim.KeepSectors},
@@ -60,13 +64,13 @@ func Standard() Config {
 			Thorough:     true,
 			Scenes:       true,
 			Patterns:     true,
+			RoundMode:    faults.RoundsOn,
 		},
 	}
 }
 
 const (
 	standardSeeds = 3000
-	standardLoss  = 300_000
 	anyNumber     = 1 << 20 // of servers
 )
 
@@ -83,10 +87,20 @@ func (c Config) Without(kinds ...faults.Kind) Config {
 	for _, k := range kinds {
 		kinds = append(slices.Clip(kinds), variants[k]...)
 	}
-	c.noFilters = c.noFilters || slices.Contains(kinds, "filter")
+	if c.roundMode() == faults.RoundsOn && slices.Contains(kinds, "filter") {
+		c.Faults.RoundMode = faults.RoundsWithoutOmission
+	}
 	c.Faults.Kinds = slices.DeleteFunc(slices.Clone(c.Faults.Kinds), func(k faults.Kind) bool { return slices.Contains(kinds, k) })
 	c.Faults.ClientKinds = slices.DeleteFunc(slices.Clone(c.Faults.ClientKinds), func(k faults.Kind) bool { return slices.Contains(kinds, k) })
 	return c
+}
+
+// roundMode is Faults.RoundMode, or its default: a test that replaces the Faults of Standard keeps its rounds.
+func (c Config) roundMode() faults.RoundMode {
+	if c.VarySeeds && c.Faults.RoundMode == faults.RoundsByDefault {
+		return faults.RoundsOn
+	}
+	return c.Faults.RoundMode
 }
 
 // variants are the kinds that Without removes along with another.
@@ -109,7 +123,7 @@ func (c Config) WithDroppedConnections() Config {
 // its open operations stay unknown.
 func (c Config) WithClientCrashes() Config {
 	if !slices.Contains(c.Faults.ClientKinds, "crash") {
-		c.keepsPauses = len(c.Faults.ClientKinds) == 0
+		c.KeepClientPauses = len(c.Faults.ClientKinds) == 0
 		c.Faults.ClientKinds = append(slices.Clip(c.Faults.ClientKinds), "crash")
 	}
 	return c
@@ -119,8 +133,8 @@ func (c Config) WithClientCrashes() Config {
 // replaces Faults.Kinds would have to remove them. A test that sets Faults.ClientKinds gets only those.
 func (c Config) model() faults.Model {
 	m := c.Faults
-	byDefault := len(m.ClientKinds) == 0 || c.keepsPauses && slices.Equal(m.ClientKinds, []faults.Kind{"crash"})
-	if !c.standard || !byDefault || !m.Patterns || !m.Allows("pause") {
+	byDefault := len(m.ClientKinds) == 0 || c.KeepClientPauses && slices.Equal(m.ClientKinds, []faults.Kind{"crash"})
+	if !c.VarySeeds || !byDefault || !m.Patterns || !m.Allows("pause") {
 		return m
 	}
 	for _, k := range []faults.Kind{"pause", "freeze"} {
@@ -136,7 +150,7 @@ func (c Config) fileSystems(otherwise []string) []string {
 	switch {
 	case c.FileSystem != "":
 		return []string{c.FileSystem}
-	case c.standard:
+	case c.VarySeeds:
 		return []string{guests.Ext4.String(), guests.XFS.String()}
 	}
 	return otherwise

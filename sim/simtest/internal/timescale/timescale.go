@@ -9,6 +9,7 @@ import (
 
 	"distsim/checker"
 	"distsim/faults"
+	"distsim/internal/rounds/survey"
 	hold "distsim/internal/startup"
 	"distsim/sim"
 	"distsim/sim/run"
@@ -204,12 +205,12 @@ func Measure(test Test, idle *Idle) (_ Scale, control Control) {
 	}
 	busy := 40 * s.Timeout // if the clients never finish
 	var messages messageCount
-	var types peerTypes
+	var types survey.PeerTypes
 	second := run.System{World: s.Apply(world), Chaos: busy, Setup: test.Setup, Build: func(setup *run.Setup) {
 		build(setup.World)
 		watch(setup.World)
 		messages.watch(setup.World)
-		types.watch(setup.World)
+		types.Watch(setup.World)
 		idle.watch(setup, s.Timeout)
 	}}
 	if r, err := second.Run(noFaults(), run.Options{MaxRecords: 1_000_000, Hang: hang}); err == nil && len(r.Phases) > 0 {

@@ -1,8 +1,10 @@
-package timescale
+package survey
 
 import (
+	"errors"
 	"slices"
 	"strings"
+	"time"
 
 	"distsim/faults"
 	"distsim/sim"
@@ -10,10 +12,11 @@ import (
 	"distsim/sim/run"
 )
 
-// peerTypes are the types of the messages between servers, in the order of their first appearance.
-type peerTypes []string
+// PeerTypes are the types of the messages between servers, in the order of their first appearance.
+type PeerTypes []string
 
-func (p *peerTypes) watch(w *sim.World) {
+// Watch adds those of a world.
+func (p *PeerTypes) Watch(w *sim.World) {
 	w.AddInvariant(sim.Observe(func(w *sim.World, id sim.NodeID) {
 		trigger, _ := w.Trigger()
 		if trigger.Kind != sim.KindDeliver || !id.IsServer() || !trigger.Peer.IsServer() || trigger.Peer == id {
@@ -27,17 +30,17 @@ func (p *peerTypes) watch(w *sim.World) {
 
 // Essential lists the types of messages between servers without which some kind of operations stops succeeding. It omits
 // one more type in each short run, and takes back those that turn out to be needed. If no operation succeeds even with
-// all types, all are essential.
-func Essential(test Test, s Scale) (essential []string) {
-	var types peerTypes
-	usual := successes(test, s, nil, &types)
+// all types, all are essential. It uses the test's World, Build, Setup and Chaos, which should be nine timeouts or more.
+func Essential(test run.System, hang time.Duration) (essential []string) {
+	var types PeerTypes
+	usual := successes(test, hang, nil, &types)
 	if len(usual) == 0 {
 		return types
 	}
 	var optional []string
 	for i := 0; i < len(types); i++ { // a run may add types
 		omitted := append(slices.Clip(optional), types[i])
-		if keepsUp(successes(test, s, omitted, &types), usual) {
+		if keepsUp(successes(test, hang, omitted, &types), usual) {
 			optional = omitted
 		} else {
 			essential = append(essential, types[i])
@@ -59,15 +62,18 @@ func keepsUp(counts, usual map[string]int) bool {
 // successes counts the operations that succeed while some types of messages are lost, in all and by kind. Without the
 // kinds, local reads would make every type look optional. The first servers are cut off in turn, so that the messages of a
 // failover count too.
-func successes(test Test, s Scale, omitted []string, seen *peerTypes) map[string]int {
+func successes(test run.System, hang time.Duration, omitted []string, seen *PeerTypes) map[string]int {
 	const outages = 3
-	period := 3 * s.Timeout
+	period := test.Chaos / outages
 	var servers []sim.NodeID
-	system := run.System{World: s.FastDisks().Apply(test.World), Chaos: outages * period, Setup: test.Setup}
+	system := run.System{World: test.World, Chaos: test.Chaos, Setup: test.Setup}
 	system.Build = func(setup *run.Setup) {
-		test.Build(setup.World)
-		seen.watch(setup.World)
+		test.Build(&run.Setup{World: setup.World}) // without its checkers
+		seen.Watch(setup.World)
 		servers = setup.World.Servers()
+		if len(setup.World.Internals().Guests()) > 0 {
+			setup.Err = errors.ErrUnsupported // guests play no rounds
+		}
 	}
 	system.Script = func(uint64) (script []faults.Entry) {
 		for _, name := range omitted {
@@ -79,7 +85,7 @@ func successes(test Test, s Scale, omitted []string, seen *peerTypes) map[string
 		return script
 	}
 	counts := map[string]int{}
-	r, err := system.Run(faults.Plan{Version: faults.Version, Seed: controlSeed}, run.Options{MaxRecords: 100_000, Hang: test.Hang})
+	r, err := system.Run(faults.Plan{Version: faults.Version, Seed: 1}, run.Options{MaxRecords: 100_000, Hang: hang})
 	if err != nil {
 		return counts
 	}
