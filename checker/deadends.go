@@ -83,6 +83,7 @@ func (d *descent[S, I, O]) isDead(state S) bool {
 	window, _ := d.candidates()
 	ends, unplaced := d.dead.byKey[d.dead.key(state, window)], ^d.lastUse().signature()
 	for i := len(ends) - 1; i >= 0; i-- { // the latest are the most alike
+		d.compared++
 		if end := &ends[i]; end.bits&unplaced == 0 && slices.Equal(end.window, window) && d.allPlaced(end.used) && d.spec.Equal(end.state, state) {
 			return true
 		}

@@ -1,6 +1,10 @@
 package checker
 
-import "distsim/sim/history"
+import (
+	"math"
+
+	"distsim/sim/history"
+)
 
 // finding is what a search found.
 type finding struct {
@@ -15,6 +19,30 @@ type finding struct {
 	full    bool // unknown, because the search reached its limit on memory
 
 	refuted []history.ID // what Spec.Refute has returned
+
+	work    int64  // the steps of all searches that led to it, and their comparisons
+	stuck   uint64 // the latest return such that the answers before it are known to have a legal order
+	suspect bool   // unknown, but probably violated
+}
+
+// after adds what an earlier search of the same view has found.
+func (f finding) after(earlier finding) finding {
+	f.work += earlier.work
+	f.stuck = max(f.stuck, earlier.stuck)
+	f.suspect = f.suspect || earlier.suspect
+	return f
+}
+
+// comparisonsPerStep is how many comparisons of states take about as long as a step.
+const comparisonsPerStep = 8
+
+// mostComparisons bounds a search of so many steps. Without a Hash, comparisons grow with the square of the steps.
+func (s completeSpec[S, I, O]) mostComparisons(steps int64) int64 {
+	const perStep = 64
+	if !s.opaque() || steps > math.MaxInt64/perStep {
+		return math.MaxInt64
+	}
+	return perStep * steps
 }
 
 // allowance is how many steps a search may take.
@@ -71,7 +99,7 @@ func (s completeSpec[S, I, O]) decide(view []history.Op, budget Budget) finding 
 		return f
 	}
 	budget.rounds(func(limit int64) bool {
-		f = s.search(view, budget.allow(limit, len(view)))
+		f = s.search(view, budget.allow(limit, len(view))).after(f)
 		return f.verdict != Unknown
 	})
 	return f
@@ -80,18 +108,29 @@ func (s completeSpec[S, I, O]) decide(view []history.Op, budget Budget) finding 
 // search is one round.
 func (s completeSpec[S, I, O]) search(view []history.Op, limit allowance) finding {
 	f := s.byDescent(view, limit)
+	if f.verdict == Unknown && !limit.quick && limit.steps >= firstRound && s.opaque() {
+		short := byGuidance(s.untyped(), view, limit)
+		if short.verdict == Holds {
+			return short.after(f)
+		}
+		f = f.after(short)
+	}
 	if f.verdict == Unknown && !limit.quick && porcupineCanReach(f.depth, len(view), limit.steps) {
-		if other := s.byPorcupine(view, limit.steps); !other.full {
+		other := s.byPorcupine(view, limit.steps)
+		if other.full {
+			f = f.after(other)
+		} else {
 			other.reach = max(other.reach, f.reach)
-			f = other
+			f = other.after(f)
 		}
 	}
 	if f.verdict == Unknown && limit.steps <= firstRound && s.Culprit != nil {
 		if _, found := s.Culprit(view); found {
-			return finding{verdict: Violated, steps: f.steps, settled: true}
+			return finding{verdict: Violated, steps: f.steps, settled: true}.after(f)
 		}
 	}
 	if f.verdict == Unknown && limit.steps >= firstRound*nextRound && s.Refute != nil && s.Culprit != nil {
+		f.work += limit.steps // about
 		if f.refuted = s.Refute(view, f.reach, Budget(limit.steps+refutePerOp*int64(len(view)))); f.refuted != nil {
 			f.verdict, f.full = Violated, false
 		}

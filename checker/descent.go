@@ -14,13 +14,15 @@ import (
 // order exists (Lowe 2017): the object's state, and who has a place. The cost of a turn grows with
 // concurrency and with the distinct inputs of unknown outcome, not with the length of the history.
 type descent[S, I, O any] struct {
-	spec    completeSpec[S, I, O]
-	limit   allowance
-	steps   int64
-	broken  bool // a step was refused for lack of budget
-	full    bool // the choices reached mostChoices
-	skipped bool // doubtful operations were left out, so a failure proves nothing
-	reach   uint64
+	spec     completeSpec[S, I, O]
+	limit    allowance
+	steps    int64
+	broken   bool // a step was refused for lack of budget
+	full     bool // the choices reached mostChoices
+	skipped  bool // doubtful operations were left out, so a failure proves nothing
+	reach    uint64
+	stuck    uint64 // as in finding
+	compared int64  // dead ends
 
 	answered []task[I, O] // by invocation
 	doubtful []task[I, O] // likewise
@@ -75,7 +77,11 @@ func (s completeSpec[S, I, O]) byDescent(view []history.Op, limit allowance) fin
 	d.pending = newUnplaced(len(d.answered))
 	d.findTwins()
 	found := d.run()
-	f := finding{verdict: Violated, steps: d.steps, reach: d.reach, depth: d.deepest, full: d.full}
+	f := finding{verdict: Violated, steps: d.steps, reach: d.reach, depth: d.deepest, full: d.full, stuck: d.stuck}
+	f.work = d.steps + d.compared/comparisonsPerStep
+	if d.broken && !d.full {
+		f.steps = max(f.steps, limit.steps) // comparisons may have used it up
+	}
 	switch {
 	case found:
 		f.verdict = Holds
@@ -213,7 +219,7 @@ func (d *descent[S, I, O]) goBack(places int) {
 
 // step asks the specification.
 func (d *descent[S, I, O]) step(state S, t *task[I, O]) (next S, ok bool) {
-	if d.steps >= d.limit.steps+d.limit.perOp*int64(d.deepest) {
+	if limit := d.limit.steps + d.limit.perOp*int64(d.deepest); d.steps >= limit || d.compared > limit && d.compared > d.spec.mostComparisons(limit) {
 		d.broken = true
 		return next, false
 	}
@@ -233,6 +239,7 @@ func (d *descent[S, I, O]) enter(state S, taken int32) {
 	at := &d.path[len(d.path)-1]
 	window, urgent := d.candidates()
 	at.urgent, at.until = urgent, d.answered[urgent].to
+	d.stuck = max(d.stuck, at.until)
 	for _, i := range window {
 		t := &d.answered[i]
 		next, ok := d.step(state, t)

@@ -32,16 +32,17 @@
 // If the searches of a register or of a key without appends get stuck, smaller histories are searched that have a legal
 // order whenever the real one has: a window around the operation at which they got stuck, with all values or only some. That finds a few operations
 // that contradict each other after any amount of traffic, though perhaps not the first ones to. In Go this is the field
-// Refute of a checker.Spec.
+// Refute of a checker.Spec. For a key with appends, all texts with which no answer begins are searched as one state.
 //
 // # Unknown outcomes in a Porcupine model
 //
-// For an operation of unknown outcome, Step gets nil as the output, and must return true and the state after it.
-// If the caller passes another output, Step may also return false if the operation would not change the state.
+// Pass history.Unknown to [Porcupine]. Step then gets that as the output of an operation of unknown outcome, and must
+// return true and the state after it. The default, nil, works the same way, and is safe only if no read returns nil.
 //
-// Such an output fits an unchanged model whose writes ignore their output, or whose output has a field such as `unknown`.
-// A compare-and-swap or a counter needs a case for unknown outcomes. If Step is seen to break its rule, you get an error
-// instead of a violation. A rejected write can look like a rejected read, so a violation ends with a warning if Step has
-// rejected any unknown outcome in its partition. The checker also tries the history's most frequent outputs first, but a
-// model that silently drops the effect of such an operation can still cause a false alarm.
+// A model without such a case can be used unchanged if its writes ignore their output: pass an ordinary output, such as
+// kvOutput{}, and let Step treat it like any other. An operation that Step then rejects counts as a read.
+//
+// The checker also calls Step with other outputs, and ignores panics in those calls. If they show that a rejected
+// operation can change the state, you get an error instead of a violation. If they show that Step accepts a true answer
+// as it does an unknown outcome, a test prints a warning. These probes can miss a mistake.
 package checker

@@ -23,10 +23,7 @@ func withDrawing(results []Result, source *visualize.Source) []Result {
 // drawn are the partitions of a valid history, for Porcupine's visualization.
 func (s completeSpec[S, I, O]) drawn(h []history.Op) []visualize.Part {
 	partitions, hash := s.partition(h, byInvocation(h)), s.hasher()
-	typed := func(state any) S {
-		value, _ := state.(S) // nil is a state if S is an interface
-		return value
-	}
+	typed := as[S]
 	part := visualize.Part{
 		Init: func() any { return s.Init() },
 		Step: func(state any, o *history.Op) (any, bool) {

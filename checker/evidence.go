@@ -70,7 +70,9 @@ func (q *inquiry[S, I, O]) named(ids []history.ID) (list []history.Op) {
 
 // impossible reports that the prefix that ends at a moment has no legal order.
 func (q *inquiry[S, I, O]) impossible(until uint64) bool {
-	return q.spec.decide(q.view(until, nil), q.budget).verdict == Violated
+	found := q.spec.decide(q.view(until, nil), q.budget)
+	q.work += found.work
+	return found.verdict == Violated
 }
 
 func (q *inquiry[S, I, O]) answersUntil(until uint64) []history.Op {
@@ -140,6 +142,7 @@ func (q *inquiry[S, I, O]) spared(until uint64, doubted map[history.ID]bool, gro
 		doubted[group[i].ID] = true
 	}
 	found := q.spec.decide(q.view(until, doubted), min(attemptBudget, *left))
+	q.work += found.work
 	*left -= Budget(found.steps)
 	if found.verdict == Violated {
 		return true

@@ -1,6 +1,12 @@
 package checker
 
-import "distsim/sim/history"
+import (
+	"hash/maphash"
+
+	"github.com/anishathalye/porcupine"
+
+	"distsim/sim/history"
+)
 
 // Decide is the verdict on a history of one object alone, without words for a violation.
 func Decide[S, I, O any](h []history.Op, spec Spec[S, I, O]) Verdict {
@@ -47,4 +53,12 @@ func SetMemory(choices int, porcupineBytes int64) (reset func()) {
 	oldChoices, oldBytes := mostChoices, porcupineMemory
 	mostChoices, porcupineMemory = choices, porcupineBytes
 	return func() { mostChoices, porcupineMemory = oldChoices, oldBytes }
+}
+
+// ByGuidance is the result of the guided search alone, for a model without partitions.
+func ByGuidance(h []history.Op, model porcupine.Model, unknown any) (holds, suspect bool) {
+	p := (&userModel{Model: model, h: h, seed: maphash.MakeSeed(), unknown: unknown, declared: true}).partitions()[0]
+	s, _ := withDefaults(p.spec())
+	f := byGuidance(s.untyped(), p.ops, allowance{steps: 1_000_000})
+	return f.verdict == Holds, f.suspect
 }

@@ -16,13 +16,9 @@ import (
 // Porcupine is [Linearizable] for a Porcupine model. For a NondeterministicModel, pass its ToModel().
 // The model never sees a failed operation. A panic in one of its functions is an error.
 //
-// An operation of unknown outcome takes effect at any time after its invocation, or never. Step gets a nil
-// output for it, and must accept that and return the state after the operation. If it has rejected nil, a
-// history without a legal order is an error, not a violation.
-//
-// The optional argument unknown is an output that Step gets in place of nil, such as kvOutput{}. Step may
-// reject it where the operation would leave the state as it is, as a read does. The checker cannot tell that
-// from a rejected write, so the Detail of a violation in that partition ends with a warning.
+// An operation of unknown outcome takes effect at any time after its invocation, or never. Step gets the argument
+// unknown as its output. Pass [history.Unknown], which no operation returns; for that output, Step must return true and
+// the state after the operation. The package's documentation covers other values, and nil, which is the default.
 //
 // The operations of a violation have their outputs as text if the model has DescribeOperation.
 func Porcupine(h []history.Op, model porcupine.Model, budget Budget, unknown ...any) (results []Result, err error) {
@@ -32,7 +28,7 @@ func Porcupine(h []history.Op, model porcupine.Model, budget Budget, unknown ...
 	case len(unknown) > 1:
 		return nil, misuse.Workload{Err: fmt.Errorf("%d outputs stand for an unknown outcome; pass at most one", len(unknown))}
 	}
-	m := &userModel{Model: model, h: h, seed: maphash.MakeSeed(), declared: len(unknown) == 1}
+	m := &userModel{Model: model, h: h, seed: maphash.MakeSeed(), declared: len(unknown) == 1, powerSet: isPowerSet(model)}
 	if m.declared {
 		m.unknown = unknown[0]
 	}
@@ -48,6 +44,8 @@ type userModel struct {
 	h        []history.Op
 	unknown  any          // the output of an operation of unknown outcome
 	declared bool         // the user has chosen that output
+	powerSet bool         // see isPowerSet
+	work     int64        // in steps, beyond those that the searches count; no result has it yet
 	seed     maphash.Seed // decides only where a cache keeps a state
 	err      error        // the first failure; see fail
 }
@@ -58,6 +56,7 @@ type modelCall struct {
 	model   *userModel
 	in, out any
 	unknown bool
+	notes   int // index in its partition
 }
 
 // modelPart is one partition.
@@ -66,10 +65,9 @@ type modelPart struct {
 	key   string
 	ops   []history.Op // with a modelCall as input, and a modelOutput
 
-	inert    bool       // an operation of unknown outcome had no effect in some state
-	rejected *modelCall // the first one that Step should have accepted
-	suspect  *modelCall // the first one that Step rejected, perhaps rightly
-	guesses  []any      // other outputs to try for those
+	inert    bool // an operation of unknown outcome had no effect in some state
+	guessing bool // other outputs are tried for those
+	notes    []*callNotes
 }
 
 // firstTry is the budget that every partition gets before any gets more, so that a hard one does not delay a violation.
@@ -78,15 +76,20 @@ const firstTry = firstRound * nextRound * nextRound
 func (m *userModel) check(budget Budget) []Result {
 	parts := m.partitions()
 	results := make([]Result, len(parts))
+	first := budget.steps()
+	if len(parts) > 1 {
+		first = min(first, firstTry)
+	}
 	for i, p := range parts {
-		results[i] = p.check(Budget(min(firstTry, budget.steps())))
+		results[i] = p.check(Budget(first))
 	}
 	for i, p := range parts {
 		switch {
-		case results[i].Verdict != Unknown || budget.steps() <= firstTry:
+		case results[i].Verdict != Unknown || budget.steps() == first:
 		case Merge(results).Verdict == Violated:
 			results[i].Detail = stoppedSearch(results[i].Checked, p.key)
 		default:
+			m.work += results[i].Evidence.Work
 			results[i] = p.check(budget)
 		}
 	}
@@ -112,19 +115,18 @@ func (p *modelPart) spec() Spec[any, modelCall, modelOutput] {
 // check reports a violation only if the model's handling of unknown outcomes does not account for it.
 func (p *modelPart) check(budget Budget) Result {
 	r := p.search(budget)
-	if r.Verdict == Violated && p.inert && p.guesses == nil {
-		p.guesses = likelyOutputs(p.model.h)
+	if r.Verdict == Violated && p.inert && !p.guessing {
+		p.startGuessing()
 		r = p.search(budget)
 	}
-	if r.Verdict == Violated && p.rejected != nil {
-		p.model.misused("the Porcupine model's Step rejected %s, so the history may be linearizable after all; %s",
-			p.rejected.name(), p.model.unknownRemedy())
-	}
 	r.Detail = strings.TrimSuffix(r.Detail, whateverOthers) // only their real outputs were tried
-	if r.Verdict == Violated && p.suspect != nil {
-		r.Detail += fmt.Sprintf("; but the model's Step rejected %s, so this may be a false alarm if it rejects writes of unknown outcome: %s",
-			p.suspect.name(), p.model.unknownRemedy())
+	if r.Verdict == Violated {
+		r.Detail += p.assumption()
 	}
+	if r.Verdict == Holds && r.Evidence.Warning == "" {
+		r.Evidence.Warning = p.blindSpot()
+	}
+	r.Evidence.Work, p.model.work = p.model.work, 0
 	for i := range r.Ops {
 		r.Ops[i] = unwrapped(r.Ops[i])
 	}
@@ -142,5 +144,6 @@ func (p *modelPart) search(budget Budget) Result {
 	if err != nil {
 		p.model.fail(err)
 	}
+	p.model.work += results[0].Evidence.Work
 	return results[0]
 }

@@ -104,6 +104,10 @@ func (m *userModel) step(state any, c modelCall) (next any, ok bool) {
 }
 
 func (m *userModel) unguardedStep(state, in, out any) (bool, any) {
+	if m.powerSet {
+		n := int64(len(as[[]any](state)))
+		m.work += n + n*n/comparisonsPerStep
+	}
 	if m.StepContext != nil {
 		return m.StepContext(context.Background(), state, in, out)
 	}

@@ -106,6 +106,7 @@ func (m *userModel) requireEvents(ok bool, problem string) {
 // partOf finds the operations of a partition in the history, by their times and, if those are equal, their names.
 func (m *userModel) partOf(list []porcupine.Operation, byCall map[int64][]*history.Op) *modelPart {
 	p, seen := &modelPart{model: m}, map[*history.Op]bool{}
+	twins := map[modelCall]int{}
 	for _, op := range list {
 		same := byCall[op.Call]
 		i := slices.IndexFunc(same, func(o *history.Op) bool { return len(same) == 1 || op.Metadata == o.ID })
@@ -116,6 +117,7 @@ func (m *userModel) partOf(list []porcupine.Operation, byCall map[int64][]*histo
 		seen[same[i]] = true
 		o := *same[i]
 		c := modelCall{model: m, in: op.Input, out: op.Output, unknown: o.Outcome == history.Unknown}
+		c.notes = p.notesFor(c, twins)
 		o.Input, o.Output = c, modelOutput(c)
 		if m.DescribeOperation != nil {
 			o.Asked = ""
@@ -124,6 +126,18 @@ func (m *userModel) partOf(list []porcupine.Operation, byCall map[int64][]*histo
 	}
 	slices.SortStableFunc(p.ops, func(a, b history.Op) int { return cmp.Compare(a.Invoked, b.Invoked) })
 	return p
+}
+
+// notesFor returns the index of an operation's notes. Equal operations share them, and so stay equal for the search.
+func (p *modelPart) notesFor(c modelCall, twins map[modelCall]int) int {
+	if canCompare(c.in) && canCompare(c.out) {
+		if i, ok := twins[c]; ok {
+			return i
+		}
+		twins[c] = len(p.notes)
+	}
+	p.notes = append(p.notes, &callNotes{modelCall: c})
+	return len(p.notes) - 1
 }
 
 // compareCalls orders operations by invocation, and the pieces of one by their inputs.

@@ -4,7 +4,11 @@ import (
 	"cmp"
 	"fmt"
 	"reflect"
+	"runtime"
 	"slices"
+	"strings"
+
+	"github.com/anishathalye/porcupine"
 
 	"distsim/sim/history"
 )
@@ -12,26 +16,66 @@ import (
 // Porcupine has no unknown outcomes, so a model may overlook their effects, which would be a false alarm.
 // Such an operation may have had any output. An order that is legal with a guessed one is therefore legal.
 
+// callNotes is what the searches have seen of an operation.
+type callNotes struct {
+	modelCall
+	placed        bool  // it is answered, and Step has accepted it
+	rejected      bool  // its outcome is unknown, and Step has accepted no output for it in some state
+	lostEffect    bool  // its outcome is unknown, and it has an effect that the search could not follow
+	before, after any   // the states around the last step that placed or rejected it
+	guesses       []any // other outputs to try
+}
+
 // step is the Step of a partition's specification.
 func (p *modelPart) step(state any, c modelCall, _ modelOutput, _ bool) (any, bool) {
-	m := p.model
+	m, n := p.model, p.notes[c.notes]
 	next, ok := m.step(state, c)
-	if !c.unknown || ok && !m.equal(next, state) {
+	if !c.unknown {
+		if ok {
+			n.placed, n.before, n.after = true, state, next
+		}
 		return next, ok
 	}
-	p.inert = true
-	if !ok && p.suspect == nil {
-		p.suspect = new(c)
+	if ok && !m.equal(next, state) {
+		return m.newStates(state, next), true
 	}
-	for _, out := range p.guesses {
-		if after, changed := m.guess(state, c.in, out); changed {
-			return after, true
+	p.inert = true
+	after, changed, legal := m.guess(state, n, !ok)
+	if !ok && !changed && p.guessing {
+		n.lostEffect = n.lostEffect || m.hasMarker() || showsEffect(state, next)
+		if !legal {
+			n.rejected, n.before = true, state
 		}
 	}
-	if !ok && p.rejected == nil && (!m.declared || showsEffect(state, next)) {
-		p.rejected = new(c)
+	return after, true
+}
+
+// hasMarker reports whether Step must accept every unknown outcome.
+func (m *userModel) hasMarker() bool { return !m.declared || m.unknown == history.Unknown }
+
+// isPowerSet reports whether a model comes from NondeterministicModel.ToModel, so that its state is a set of states.
+func isPowerSet(m porcupine.Model) bool {
+	if m.StepContext == nil {
+		return false
 	}
-	return state, true
+	example := (&porcupine.NondeterministicModel{Step: func(_, _, _ any) []any { return nil }}).ToModel()
+	sameCode := func(f, g any) bool { return reflect.ValueOf(f).Pointer() == reflect.ValueOf(g).Pointer() }
+	return sameCode(m.StepContext, example.StepContext) && sameCode(m.Equal, example.Equal)
+}
+
+// newStates is the state after an operation of unknown outcome. From a set it drops the states that were possible
+// before, because the search also tries the order without the operation. So n writes lead to n sets, and not to 2^n.
+func (m *userModel) newStates(before, after any) any {
+	if !m.powerSet {
+		return after
+	}
+	added := slices.DeleteFunc(after.([]any), func(a any) bool {
+		return slices.ContainsFunc(before.([]any), func(b any) bool { return m.equal([]any{a}, []any{b}) })
+	})
+	if len(added) == 0 {
+		return before
+	}
+	return added
 }
 
 // showsEffect reports whether a rejected step has returned a new state, as a counter's "out == n+1, n+1" does.
@@ -39,11 +83,59 @@ func showsEffect(state, next any) bool {
 	return next != nil && !reflect.ValueOf(next).IsZero() && !reflect.DeepEqual(state, next)
 }
 
-// guess reports whether an operation with this output is legal and changes the state.
-func (m *userModel) guess(state, in, out any) (next any, changed bool) {
-	defer func() { _ = recover() }() // the output may be of another operation's type
-	ok, next := m.unguardedStep(state, in, out)
-	return next, ok && !m.unguardedEqual(next, state)
+// guess returns the state after the first of an operation's guesses that changes it, and whether any is legal.
+// If Step has rejected the unknown outcome, nothing stands for the effects of the other guesses.
+func (m *userModel) guess(state any, n *callNotes, rejected bool) (after any, changed, legal bool) {
+	after = state
+	for _, out := range n.guesses {
+		next, ok := m.probe(state, n.in, out)
+		legal = legal || ok
+		switch {
+		case !ok || !m.differ(next, state):
+		case !changed:
+			after, changed = next, true
+		case rejected && m.differ(next, after):
+			n.lostEffect = true
+		}
+	}
+	return after, changed, legal
+}
+
+// startGuessing gives each operation of unknown outcome the likely outputs that have its type.
+func (p *modelPart) startGuessing() {
+	p.guessing = true
+	outputs := likelyOutputs(p.model.h)
+	for _, n := range p.notes {
+		if n.unknown {
+			n.guesses = slices.DeleteFunc(slices.Clone(outputs), func(out any) bool { return p.model.mistyped(n.in, out) })
+		}
+	}
+}
+
+func (m *userModel) mistyped(in, out any) (wrong bool) {
+	state := m.initial()
+	defer func() {
+		err, ok := recover().(*runtime.TypeAssertionError)
+		wrong = ok && strings.Contains(err.Error(), fmt.Sprintf(" is %T, not ", out))
+	}()
+	m.unguardedStep(state, in, out)
+	return false
+}
+
+// assumption says what a violation takes for granted about unknown outcomes, as the end of its sentence.
+// It ends the check if that is known to be false.
+func (p *modelPart) assumption() (text string) {
+	m, samples := p.model, p.samples()
+	for _, n := range p.notes {
+		if n.lostEffect || n.rejected && m.rejectsWrite(n, samples) {
+			m.misused("the Porcupine model's Step rejected %s, or ignored its effect, so the history may be linearizable after all; %s", n.name(), m.unknownRemedy())
+		}
+		reads := func(s sample) bool { return m.accepts(s.state, n.in, s.out) && !m.accepts(s.state, n.in, m.unknown) }
+		if n.rejected && text == "" && !slices.ContainsFunc(samples, reads) {
+			text = fmt.Sprintf("; this assumes that %s changes no state, since Step rejected it; if it does, %s", n.name(), useMarker)
+		}
+	}
+	return text
 }
 
 const mostGuesses = 16
@@ -71,11 +163,16 @@ func likelyOutputs(h []history.Op) []any {
 	return append(outputs, true)
 }
 
+// Advice never asks Step to accept a value that an operation can return, not even nil: that would hide wrong answers.
+const (
+	handleMarker = "for the output history.Unknown make Step return true and the state after the operation"
+	useMarker    = "call simtest.Porcupine(model, history.Unknown), and " + handleMarker
+)
+
 // unknownRemedy says how to teach the model unknown outcomes.
 func (m *userModel) unknownRemedy() string {
-	if m.declared {
-		return "for that output, make Step return true and the state after the operation"
+	if m.unknown == history.Unknown {
+		return handleMarker
 	}
-	return "for a nil output, make Step return true and the state after the operation, " +
-		"or pass an output with which every write takes effect: simtest.Porcupine(model, OUTPUT)"
+	return useMarker
 }

@@ -22,6 +22,8 @@ type porcupineRun[S, I, O any] struct {
 	room     int64 // points that Porcupine may still store
 	reach    uint64
 	guard    *guard
+
+	mostCompared int64
 }
 
 // call is one operation as the model sees it, passed to Porcupine by pointer so
@@ -69,7 +71,7 @@ func porcupineCanReach(depth, ops int, limit int64) bool {
 
 // byPorcupine searches within the budget.
 func (s completeSpec[S, I, O]) byPorcupine(view []history.Op, limit int64) finding {
-	run := &porcupineRun[S, I, O]{spec: s, limit: limit, room: porcupineRoom(len(view)), guard: newGuard()}
+	run := &porcupineRun[S, I, O]{spec: s, limit: limit, room: porcupineRoom(len(view)), guard: newGuard(), mostCompared: s.mostComparisons(limit)}
 	first := &place[S]{state: s.Init()} // here, because Porcupine's goroutine must not panic
 	model := porcupine.Model{
 		Init:  func() any { return first },
@@ -80,10 +82,12 @@ func (s completeSpec[S, I, O]) byPorcupine(view []history.Op, limit int64) findi
 		model.Hash = run.hash
 	}
 	legal := run.guard.watch(func() bool { return porcupine.CheckOperations(model, run.operations(view)) })
-	f := finding{verdict: Violated, steps: run.steps, reach: run.reach}
+	f := finding{verdict: Violated, steps: run.steps, reach: run.reach, work: run.steps + run.compared/comparisonsPerStep}
 	switch {
 	case legal:
 		f.verdict = Holds
+	case run.broken && run.compared > run.mostCompared:
+		f.verdict, f.steps = Unknown, limit
 	case run.broken:
 		f.verdict, f.full = Unknown, run.steps < limit
 	}
@@ -91,7 +95,7 @@ func (s completeSpec[S, I, O]) byPorcupine(view []history.Op, limit int64) findi
 }
 
 func (r *porcupineRun[S, I, O]) step(state, input, _ any) (ok bool, next any) {
-	if r.steps >= r.limit || r.room <= 0 || r.guard.fault != nil {
+	if r.steps >= r.limit || r.compared > r.mostCompared || r.room <= 0 || r.guard.fault != nil {
 		r.broken = true
 		return false, nil
 	}

@@ -1,6 +1,7 @@
 package checker
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -113,10 +114,12 @@ func Merge(results []Result) Result {
 	for _, r := range results[1:] {
 		checked, steps := merged.Checked+r.Checked, merged.Steps+r.Steps
 		vacuous := merged.Vacuous && r.Vacuous
-		if total := Combine(merged.Verdict, r.Verdict); total != merged.Verdict {
+		work, warning := merged.Evidence.Work+r.Evidence.Work, cmp.Or(merged.Evidence.Warning, r.Evidence.Warning)
+		if total := Combine(merged.Verdict, r.Verdict); total != merged.Verdict || total == Unknown && r.Evidence.Suspect {
 			merged = r
 		}
 		merged.Checked, merged.Steps, merged.Vacuous = checked, steps, vacuous
+		merged.Evidence.Work, merged.Evidence.Warning = work, warning
 	}
 	if merged.Verdict == Unknown {
 		merged.again = func(budget Budget) Result {

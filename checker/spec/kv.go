@@ -30,9 +30,7 @@ func KV() checker.Spec[Cell, ops.Op, ops.Result] {
 		Matters:   func(part []history.Op) func(history.Op) (uint64, bool) { return matters(part, readKV) },
 		Order:     order(sight{kind: missing}, readKV),
 		Culprit:   culprit(sight{kind: missing}, readKV),
-		Refute: refuter(sight{kind: missing}, readKV, func(o *history.Op) sight {
-			return sight{present, o.Input.(ops.Op).Expect}
-		}),
+		Refute:    refuteKV,
 		Explain: func(culprit history.Op, part []history.Op) checker.Explanation {
 			absent := deed{Op: new(history.Op), effect: clears, done: true}
 			return explain(culprit, part, absent, readKV)

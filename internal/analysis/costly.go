@@ -80,7 +80,7 @@ func timed(s reduce.Subject, now func() time.Time, report func(Pace)) reduce.Sub
 			return r, err
 		}
 		pace.Runs++
-		pace.Records += r.Trace.Len + r.GuestWork
+		pace.Records += r.Work()
 		pace.Took = now().Sub(began)
 		reported = pace.Known()
 		if reported {

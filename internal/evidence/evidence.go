@@ -32,6 +32,11 @@ type Evidence struct {
 	OfAudit bool   // it is only about work that an audit has submitted
 	Stack   string // as it was reported, if the finding has that of its chain of waits instead
 
+	// These are from a checker, whatever its verdict.
+	Work    int64  `json:"-"`          // the steps of all its searches, including those for the explanation
+	Warning string `json:"-"`          // a reason to doubt the verdict, in the same words for all runs
+	Suspect bool   `json:",omitempty"` // the history is undecided, but probably wrong
+
 	// Limit is the CPU time after which a guest in a busy loop was killed; 0: none was.
 	Limit time.Duration
 

@@ -30,3 +30,23 @@ func TestBudgetOfARun(t *testing.T) {
 		}
 	}
 }
+
+func TestARunHasTheWorkAndWarningsOfItsCheckers(t *testing.T) {
+	for steps, want := range map[int64]uint64{100: 0, 4320: 1000} {
+		result := checker.Result{Property: "linearizable", Verdict: checker.Holds, Checked: 10}
+		result.Evidence.Work, result.Evidence.Warning = steps, "the model is blind"
+		s := counting()
+		build := s.Build
+		s.Build = func(setup *run.Setup) {
+			build(setup)
+			setup.Judge = func() ([]checker.Result, error) { return []checker.Result{result, result}, nil }
+		}
+		r := mustRun(t, s, plan(), run.Options{})
+		if got := r.Work() - r.Trace.Len; got != 2*want {
+			t.Errorf("twice %d steps cost %d records, want %d", steps, got, 2*want)
+		}
+		if got := r.Coverage.Warnings; len(got) != 1 || got[0] != (run.Counted{Text: "the model is blind", Times: 1}) {
+			t.Errorf("warnings: got %v, want the checker's, once", got)
+		}
+	}
+}

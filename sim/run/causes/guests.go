@@ -165,7 +165,7 @@ func (e *explainer) affordable(n int) int {
 }
 
 // cost is the work of the failing run.
-func (e *explainer) cost() uint64 { return e.result.Trace.Len + e.result.GuestWork }
+func (e *explainer) cost() uint64 { return e.result.Work() }
 
 // quotedByRestart reports whether a step is a log line that the note of a restart has already.
 func (e *explainer) quotedByRestart(out *Explanation, s Step) bool {

@@ -139,7 +139,7 @@ func (e *explainer) compare() {
 		}
 		e.runs++
 		if r, err := e.subject.Run(p, run.Options{Records: true, MaxRecords: 2*e.seen.Records + 500}); err == nil {
-			e.spent += r.Trace.Len
+			e.spent += r.Trace.Len + r.CheckerWork
 			runs = append(runs, censusOf(r.Trace))
 		}
 	}

@@ -44,7 +44,7 @@ func newSampler(s reduce.Subject, p faults.Plan, property string, o Options) (*s
 }
 
 // cost is what a run takes of a sample's records. Samples with guests get ten times as long.
-func cost(r *run.Result) uint64 { return r.Trace.Len + r.GuestWork/10 }
+func cost(r *run.Result) uint64 { return r.Trace.Len + r.CheckerWork + r.GuestWork/10 }
 
 // stopped is asked before a run that is due.
 func (s *sampler) stopped() bool {

@@ -15,7 +15,7 @@ func (j *judge) blamed(plan faults.Plan, late bool) (list []faults.Entry, took u
 	}
 	list = plan.Faults
 	j.result(plan, o, func(r *run.Result) {
-		took = r.Trace.Len + r.GuestWork
+		took = r.Work()
 		for _, s := range r.Stories() {
 			if s.Property == j.property {
 				list = injected.In(s, plan.Faults, r.Trace)

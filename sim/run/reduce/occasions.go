@@ -15,7 +15,7 @@ import (
 // occasions runs a plan for at most so many records, and lists the writes, syncs and messages of its fault phase.
 func (j *judge) occasions(plan faults.Plan, records uint64) (all []shrink.Occasion, took uint64) {
 	j.result(plan, run.Options{Records: true, MaxRecords: records, Property: j.property, Bound: j.bound()}, func(r *run.Result) {
-		took = r.Trace.Len + r.GuestWork
+		took = r.Work()
 		if len(r.Phases) == 0 {
 			return
 		}

@@ -89,7 +89,7 @@ func (e *evidence) run(plan faults.Plan, o steps.Options) (out outcome) {
 		return out
 	}
 	out.Result, out.steps = r, e.recorder.Steps()
-	e.work += r.Trace.Len + workPerStep*uint64(len(out.steps))
+	e.work += r.Trace.Len + r.CheckerWork + workPerStep*uint64(len(out.steps))
 	if r.Limited && !slices.ContainsFunc(r.Findings, func(f run.Finding) bool { return len(f.Ops) > 0 }) {
 		r.Findings = nil // a final check means nothing in the middle of a run
 	}

@@ -67,14 +67,14 @@ func otherGuestRuns(s reduce.Subject, judge *reduce.Judge, failing *run.Result, 
 	work, hashes := uint64(0), map[uint64]bool{failing.Hash: true}
 	trivial := len(plan.Faults) == 0 && len(plan.Overrides) == 0 && !o.Lines
 	compare := func(p faults.Plan, ifFails, ifPasses class) {
-		if work+failing.Trace.Len+failing.GuestWork > o.Budget || o.Stop() {
+		if work+failing.Work() > o.Budget || o.Stop() {
 			return
 		}
 		r, err := s.Run(p, run.Options{Records: true})
 		if err != nil {
 			return
 		}
-		if work += r.Trace.Len + r.GuestWork; hashes[r.Hash] {
+		if work += r.Work(); hashes[r.Hash] {
 			return
 		}
 		hashes[r.Hash] = true
