@@ -230,6 +230,7 @@ func (p *Proc) kill() {
 
 // Recv waits for the next message or timer key.
 func (p *Proc) Recv() Envelope {
+	p.enter()
 	if len(p.mailbox) == 0 {
 		p.wait(wantsMessage)
 		return resumed(p, p.took(p.got))

@@ -96,6 +96,7 @@ func (w *World) sealed() (seq uint64) {
 	}
 	if t.Len%checkpointEvery == 0 {
 		t.Checkpoints = append(t.Checkpoints, t.Hash)
+		w.noteWork(checkpointEvery)
 	}
 	return t.Len
 }

@@ -227,6 +227,7 @@ func (ws *watches) afterEvent(w *World) {
 // strikes hits the machine in the middle of its running step.
 func (w *World) strikes(m *machine) {
 	if m.strikeAt == 0 { // no strike; a counter that has wrapped met the zero
+		w.noteWork(1 << 16)
 		return
 	}
 	if w.explore != nil && !w.comesToEffect(m) {

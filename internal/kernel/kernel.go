@@ -45,4 +45,24 @@ type World[Node any] interface {
 
 	// StartClients clears State.Holding, and boots the clients that were held.
 	StartClients()
+
+	// Monitor sets the monitor of the run.
+	Monitor(Monitor[Node])
+
+	// Observe sets a sim.Observer of steps and sends, unless the run has one. It does not see every record.
+	Observe(observer any)
+}
+
+// A Monitor looks for mistakes in the code of nodes.
+type Monitor[Node any] interface {
+	// Boot gets a node, or the function of a Proc, before its first step. Build has made it, and is nil for a part.
+	// If Boot returns true, Enter is called for the node's Env.
+	Boot(id uint32, node any, build func() Node) bool
+
+	// Enter is called before an Env changes the world, on the goroutine that uses the Env.
+	Enter()
+
+	// Worked is called within steps: every 1,024 records, every 65,536 effects, and before a large write.
+	// The amount is that number; such a write counts as 1,024.
+	Worked(amount int)
 }

@@ -30,7 +30,7 @@ type Coverage struct {
 	Outcomes     *Outcomes `json:"outcomes,omitempty"`      // of the operations; nil: some were stored by a version that did not count them
 	NeedsSuccess bool      `json:"needs_success,omitempty"` // some operation must succeed; see Vacuous
 
-	// Only runs with guests have these.
+	// Only runs with guests have these, apart from warnings.
 	Errors   []Counted  `json:"errors,omitempty"`   // of the operations of guest.Do
 	Unserved []Unserved `json:"unserved,omitempty"` // by client
 	Warnings []Counted  `json:"warnings,omitempty"` // with the number of runs
@@ -77,6 +77,9 @@ func (t *attempt) coverage(h []history.Op) *Coverage {
 	c := &Coverage{Runs: 1, Operations: len(h), Outcomes: &Outcomes{n.OK, n.Failed, n.Unknown}, Audience: t.settings.Audience}
 	c.NeedsSuccess = !t.system.AllowNoSuccess && (t.setup.Judge != nil || len(h) > 0)
 	c.ofGuests(t.world, h, t.result.Auditor, t.result.SetupClient)
+	for _, text := range t.monitor.watch.Warnings {
+		c.warn(Counted{text, 1})
+	}
 	c.Episodes = len(t.checks.Episodes)
 	if name := t.world.Internals().State().RecipeName; name != "" {
 		c.Recipes = []Counted{{name, 1}}

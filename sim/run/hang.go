@@ -31,6 +31,7 @@ func (t *Trial) hung(p *pulse) error {
 	}
 	event, node := last(p.world.Load())
 	at := cut{events: event - 1, whole: stage == judging}
+	alarm := p.alarm.Load()
 	again := t.prefix(at)
 	if again == nil { // it takes another course, or its end hangs: show the world as it was built
 		again = t.prefix(cut{})
@@ -39,6 +40,10 @@ func (t *Trial) hung(p *pulse) error {
 		return fmt.Errorf("seed %d hangs: no progress for %v\n%s", t.plan.Seed, limit, stack)
 	}
 	t.last = again
+	if alarm != nil {
+		again.result.Findings = append(again.result.Findings, alarm.finding(again.world))
+		return nil
+	}
 	again.result.Findings = append(again.result.Findings, hanging(again.world, event, node, at.whole, limit, stack))
 	return nil
 }
@@ -90,15 +95,21 @@ type thread struct{ id, parent, state, stack string }
 
 // stackOf is the stack of the code that hangs on a goroutine, or on one that it has started, as every
 // Proc has its own.
-func stackOf(goroutine string) string {
-	all := make([]byte, 1<<22)
-	return busiest(goroutine, string(all[:runtime.Stack(all, true)]))
+func stackOf(goroutine string) string { return busiest(goroutine, allStacks()) }
+
+// allStacks begins with that of the caller. It is cut off at 4 MB.
+func allStacks() string {
+	for size := 1 << 14; ; size *= 4 {
+		all := make([]byte, size)
+		if n := runtime.Stack(all, true); n < size || size == 1<<22 {
+			return string(all[:n])
+		}
+	}
 }
 
-// busiest picks out of a dump whatever runs below a goroutine, or else what waits for something that
-// is none of ours.
-func busiest(goroutine, dump string) string {
-	threads, family := threadsOf(dump), map[string]bool{goroutine: true}
+// familyOf has a goroutine and those that descend from it.
+func familyOf(goroutine string, threads []thread) map[string]bool {
+	family := map[string]bool{goroutine: true}
 	for size := 0; size < len(family); {
 		size = len(family)
 		for _, x := range threads {
@@ -107,6 +118,14 @@ func busiest(goroutine, dump string) string {
 			}
 		}
 	}
+	return family
+}
+
+// busiest picks out of a dump whatever runs below a goroutine, or else what waits for something that
+// is none of ours.
+func busiest(goroutine, dump string) string {
+	threads := threadsOf(dump)
+	family := familyOf(goroutine, threads)
 	best, most := "", -1
 	for _, x := range threads {
 		if busy := x.busy(); family[x.id] && busy > most {

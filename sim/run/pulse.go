@@ -30,6 +30,8 @@ type pulse struct {
 	goroutine atomic.Pointer[string]
 	world     atomic.Pointer[sim.World]
 	account   guests.Account
+	alarm     atomic.Pointer[alarm]
+	done      chan ending // has room for that of the code, and for one after an alarm
 }
 
 // Stages of a run.
@@ -70,13 +72,17 @@ type ending struct {
 // watch runs code on a goroutine of its own, and waits until it ends or so many looks in a row find that
 // nothing has moved. Then the goroutine is abandoned, as none can be stopped from outside.
 func (p *pulse) watch(look <-chan time.Time, code func() error) ending {
-	done := make(chan ending, 1)
+	done := make(chan ending, 2)
+	p.done = done
 	give(func(h *hand) { p.follow(h, code, done) })
 	var steps int64
 	for vain := 0; vain < looks; {
 		select {
 		case e := <-done:
-			return e
+			if p.alarm.Load() == nil {
+				return e
+			}
+			vain = looks
 		case <-look:
 			vain++
 			// Steps are those of all runs of the process: they only speak for one that is being judged.

@@ -2,6 +2,7 @@ package run
 
 import (
 	"distsim/internal/lookahead"
+	"distsim/internal/mistakes"
 	"distsim/sim"
 )
 
@@ -13,7 +14,7 @@ func (r *Result) Lookahead() *lookahead.Record { return &lookahead.Record{Looks:
 // recorded ones can name the record that differs. Extra time in which late work did not end is no part
 // of a trace, and is left out.
 func Repeat(first *Result, again func(Options) (*Result, error)) (*Result, sim.Divergence, error) {
-	recording := Options{Records: true, Repeats: first.Lookahead()}
+	recording := Options{Records: true, Repeats: first.Lookahead(), scrutiny: scrutiny{mistakes.Memory, first}}
 	recording.Shortcuts.Uncached = true
 	second, err := again(recording)
 	if err != nil {

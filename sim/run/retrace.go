@@ -2,19 +2,23 @@ package run
 
 import (
 	"fmt"
+	"strings"
 
+	"distsim/internal/mistakes"
 	"distsim/sim"
 )
 
 // DeterministicProperty is violated by a plan that does not repeat its own run.
 const DeterministicProperty = "deterministic"
 
-// Unsteady is how two runs of one plan differ.
+// Unsteady is how two runs of one plan differ, or another mistake that the second one has proved.
 type Unsteady struct {
 	sim.Divergence
 	Likely string // the kind of cause
 
 	Property string // the one that is violated, such as DeterministicProperty
+
+	warnings string // of the second run, which may name the cause
 }
 
 func diverged(d sim.Divergence, likely string) *Unsteady {
@@ -23,9 +27,15 @@ func diverged(d sim.Divergence, likely string) *Unsteady {
 
 // String names the first difference, the likely cause and what to do.
 func (u *Unsteady) String() string {
+	if u.Property == frozenProperty {
+		return u.Message
+	}
 	text := fmt.Sprintf("non-determinism: a second run of the same plan diverged: %s; likely cause: %s", u.Message, u.Likely)
 	if u.Likely == inGuests {
 		return text
+	}
+	if u.warnings != "" {
+		return text + "\n  " + u.warnings
 	}
 	return text + "; simlint finds most of these in the sources"
 }
@@ -35,13 +45,24 @@ const inGuests = "a guest that prints, hashes or sorts a memory address, or argu
 
 // Retrace runs the plan of a finished run again, after others, and compares the trace hash with that of
 // the first time; closely, it also compares payloads and views of two more runs. It returns nil if all
-// agree.
+// agree, and no node has changed a message that another one could still see.
 func Retrace(first *Result, again func(Options) (*Result, error), closely bool) (*Unsteady, error) {
 	again = uncached(again)
-	second, err := again(Options{})
+	second, err := again(Options{scrutiny: scrutiny{mistakes.Messages, first}})
 	if err != nil {
 		return nil, err
 	}
+	if text := second.mistakes.Frozen; text != "" {
+		return &Unsteady{Divergence: sim.Divergence{Message: text}, Property: frozenProperty}, nil
+	}
+	u, err := compareRuns(first, second, again, closely)
+	if u != nil {
+		u.warnings = strings.Join(second.mistakes.Warnings, "\n  ")
+	}
+	return u, err
+}
+
+func compareRuns(first, second *Result, again func(Options) (*Result, error), closely bool) (_ *Unsteady, err error) {
 	if second.Hash == first.Hash && second.Verdict() != first.Verdict() {
 		return diverged(sim.Divergence{Message: fmt.Sprintf("the events are equal, but the verdict is %v, and was %v", second.Verdict(), first.Verdict())},
 			"a checker, check or specification that keeps state between runs"), nil

@@ -74,8 +74,11 @@ func (m *message) failure(first Finding, whole bool) {
 			m.step(s.Impossible, clock(s.AtNS), wallclock.After(withNote(s.Text, s.Note), s.Clocks))
 			last = s.Text
 		}
-	} else if o.modified != "" {
-		m.line(1, "%s", o.modified)
+	} else {
+		m.mistakes(1)
+		if o.modified != "" {
+			m.line(1, "%s", o.modified)
+		}
 	}
 	if told := story.OfResult(checker.Result{Verdict: first.Verdict, Detail: first.Detail, Ops: first.Ops, Cycle: first.Cycle}); told.Cycle != nil {
 		m.cycle(told.Cycle, told.Meaning)
@@ -102,10 +105,17 @@ func (m *message) failure(first Finding, whole bool) {
 // headline is the first line, and a warning that may account for the whole failure.
 func (m *message) headline(text string) {
 	m.line(0, "%s (%s)", text, m.o.Findings[0].Property)
+	m.mistakes(0)
 	if m.o.modified != "" {
 		m.line(0, "%s", inLines(m.o.modified, 1))
 	}
 	m.line(0, "")
+}
+
+func (m *message) mistakes(depth int) {
+	for _, x := range m.o.mistakes {
+		m.line(depth, "check this first: %s", x.Text)
+	}
 }
 
 // tells reports whether a step makes a line for the detail needless. Without guests the detail appears

@@ -31,8 +31,9 @@ type Outcome struct {
 	again   repeater       // repeats it for the HTML report; nil: that would repeat the test's own errors
 	stories []*story.Story // and told
 
-	modified string // what a rerun with FreezeCheck found
-	small    *small // nil: the run was neither shrunk nor explained
+	mistakes []run.Counted // in the nodes, which may account for the failure
+	modified string        // what a rerun with FreezeCheck found
+	small    *small        // nil: the run was neither shrunk nor explained
 
 	troubled bool // the rerun has met an error of the real machine, or has failed the test
 
@@ -123,11 +124,15 @@ func (o *Outcome) recorded(tr *trial) *Outcome {
 	if !o.Failed() || tr.told {
 		return o
 	}
-	if o.hangsForGood() && len(o.Result.Trace.Records()) > 0 { // it would hang again
+	abandoned := o.hangsForGood() || o.Findings[0].Property == run.DeterministicProperty
+	if abandoned && len(o.Result.Trace.Records()) > 0 { // it would be again
 		o.record, o.stories = o.Result, o.Result.Stories()
 		return o
 	}
 	again, d, err := run.Repeat(o.Result, func(opt run.Options) (*run.Result, error) { return tr.again(o.Result, opt) })
+	if err == nil && !again.Guests.Any() && again.Coverage != nil {
+		o.mistakes = again.Coverage.Warnings
+	}
 	switch {
 	case errors.As(err, new(guests.Trouble)): // the failure stands, without its records
 		o.troubled = true

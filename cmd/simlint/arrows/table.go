@@ -55,6 +55,7 @@ const (
 	textFile   = "distsim/internal/textfile"
 	child      = "distsim/internal/child"
 	simctl     = "distsim/cmd/simctl/internal/"
+	mistakes   = "distsim/internal/mistakes/..."
 	misuse     = "distsim/internal/misuse"
 	safety     = "distsim/internal/safety"
 	spelling   = "distsim/internal/spelling"
@@ -121,7 +122,7 @@ func simArrows() []Arrow {
 			"it has only tests"},
 		{"distsim/sim/explore", []string{"std", "distsim/sim"},
 			"which runs there are is a matter of decisions alone"},
-		{"distsim/sim/run/...", []string{"std", display, semantics, "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/faults/...", "distsim/checker/...", input, guests, guestTrace, container, activity, waits, guestConns, guestWords, guestWiden, wallClock, spelling, reruns, startup, lazyRegexp, advice, evidence, names, nodeNames, misuse, child, hunt, schedule, cause, visualize, recovery, sites, matrix, lookahead},
+		{"distsim/sim/run/...", []string{"std", mistakes, display, semantics, "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/faults/...", "distsim/checker/...", input, guests, guestTrace, container, activity, waits, guestConns, guestWords, guestWiden, wallClock, spelling, reruns, startup, lazyRegexp, advice, evidence, names, nodeNames, misuse, child, hunt, schedule, cause, visualize, recovery, sites, matrix, lookahead},
 			"a plan means one run, for every caller and every protocol"},
 		{"distsim/sim/simtest/...", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/sim/transcript", "distsim/sim/simtest/...", "distsim/faults/...", "distsim/checker/...", "distsim/internal/...", input, porcupine, rapid},
 			"simtest drives any protocol, so it knows none"},
@@ -148,6 +149,8 @@ func internalArrows() []Arrow {
 			"it has only tests"},
 		{lazyRegexp, []string{"std"},
 			"it only defers work"},
+		{mistakes, []string{"std", "distsim/sim", mistakes},
+			"it only looks at nodes, and runs decide what follows"},
 		{lookahead, []string{"distsim/sim", "distsim/checker"},
 			"it is a record that runs and hunts pass on"},
 		{recovery, []string{"std", "distsim/sim", semantics, sites},

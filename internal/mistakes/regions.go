@@ -1,0 +1,221 @@
+package mistakes
+
+import (
+	"hash/maphash"
+	"math"
+	"reflect"
+	"strings"
+	"sync"
+
+	"distsim/internal/mistakes/source"
+)
+
+// A span is where memory lies. That of a map has the size 1.
+type span struct{ at, size uintptr }
+
+func (s span) covers(other span) bool { return s.at <= other.at && other.at+other.size <= s.at+s.size }
+
+// A field names memory by the nearest struct on the way to it.
+type field struct {
+	owner reflect.Type
+	index int // negative: there is no struct, and owner is the type of the whole
+}
+
+func (f field) String() string {
+	if f.index < 0 {
+		return f.owner.String()
+	}
+	return f.owner.String() + "." + f.owner.Field(f.index).Name
+}
+
+// A region is memory that can be shared: a map, the elements of a slice, or what a pointer refers to, field by field.
+type region struct {
+	span
+	field field
+	value reflect.Value // keeps the address from being reused
+	whole bool          // value is a map or a slice, and the region is its content
+}
+
+// mostValues bounds a walk, and the elements that a digest covers.
+const mostValues = 1024
+
+type walker struct {
+	regions    []region
+	seen       map[span]bool
+	left       int
+	skipLocked bool // other runs are going on, so structs with a mutex are left out
+}
+
+// regionsOf lists the memory that a value refers to.
+func regionsOf(x any, skipLocked bool) []region {
+	w := walker{left: mostValues, skipLocked: skipLocked}
+	w.walk(reflect.ValueOf(x), field{reflect.TypeOf(x), -1})
+	return w.regions
+}
+
+func (w *walker) walk(v reflect.Value, f field) {
+	if w.left <= 0 || !v.IsValid() || !traitsOf(v.Type()).refers {
+		return
+	}
+	w.left--
+	switch v.Kind() {
+	case reflect.Interface:
+		w.walk(v.Elem(), f)
+	case reflect.Pointer:
+		if !v.IsNil() {
+			w.pointee(v.Elem(), f)
+		}
+	case reflect.Struct:
+		for i := range w.fieldsOf(v) {
+			w.walk(v.Field(i), field{v.Type(), i})
+		}
+	case reflect.Array:
+		w.elements(v, f)
+	case reflect.Slice:
+		v = v.Slice(0, v.Len()) // no longer follows its variable
+		if w.add(region{span{v.Pointer(), uintptr(v.Len()) * v.Type().Elem().Size()}, f, v, true}) {
+			w.elements(v, f)
+		}
+	case reflect.Map:
+		v = v.Convert(v.Type()) // likewise
+		if w.add(region{span{v.Pointer(), 1}, f, v, true}) && traitsOf(v.Type().Elem()).refers {
+			for it := v.MapRange(); w.left > 0 && it.Next(); {
+				w.walk(it.Value(), f)
+			}
+		}
+	}
+}
+
+// fieldsOf is how many fields of a struct may be read.
+func (w *walker) fieldsOf(v reflect.Value) int {
+	if t := traitsOf(v.Type()); t.opaque || t.locked && w.skipLocked {
+		return 0
+	}
+	return v.NumField()
+}
+
+func (w *walker) pointee(v reflect.Value, f field) {
+	if v.Kind() == reflect.Struct {
+		for i := range w.fieldsOf(v) {
+			w.pointee(v.Field(i), field{v.Type(), i})
+		}
+	} else if w.add(region{span{v.UnsafeAddr(), v.Type().Size()}, f, v, false}) {
+		w.walk(v, f)
+	}
+}
+
+func (w *walker) elements(v reflect.Value, f field) {
+	if !traitsOf(v.Type().Elem()).refers {
+		return
+	}
+	for i := range min(v.Len(), w.left) {
+		w.walk(v.Index(i), f)
+	}
+}
+
+// add reports whether a region is new.
+func (w *walker) add(r region) bool {
+	if r.at == 0 || r.size == 0 || w.seen[r.span] {
+		return false
+	}
+	if w.seen == nil {
+		w.seen = map[span]bool{}
+	}
+	w.seen[r.span] = true
+	w.regions = append(w.regions, r)
+	return true
+}
+
+// digest hashes the content of a region. References count by their addresses.
+func (r region) digest() (sum uint64) {
+	switch v := r.value; {
+	case !r.whole:
+		return digest(v)
+	case v.Kind() == reflect.Slice:
+		return digestElements(v)
+	case v.Len() <= mostValues:
+		for it := v.MapRange(); it.Next(); {
+			sum += mix(digest(it.Key()), digest(it.Value()))
+		}
+	}
+	return mix(sum, uint64(r.value.Len()))
+}
+
+var hashSeed = maphash.MakeSeed()
+
+func mix(a, b uint64) uint64 { return maphash.Comparable(hashSeed, [2]uint64{a, b}) }
+
+func digest(v reflect.Value) (sum uint64) {
+	switch {
+	case v.CanInt():
+		return uint64(v.Int())
+	case v.CanUint():
+		return v.Uint()
+	case v.CanFloat():
+		return math.Float64bits(v.Float())
+	}
+	switch v.Kind() {
+	case reflect.Bool:
+		return maphash.Comparable(hashSeed, v.Bool())
+	case reflect.String:
+		return maphash.String(hashSeed, v.String())
+	case reflect.Pointer, reflect.Map:
+		return uint64(v.Pointer())
+	case reflect.Slice:
+		return mix(uint64(v.Pointer()), uint64(v.Len()))
+	case reflect.Interface:
+		return digest(v.Elem())
+	case reflect.Array:
+		return digestElements(v)
+	case reflect.Struct:
+		if traitsOf(v.Type()).opaque {
+			return 0
+		}
+		for i := range v.NumField() {
+			sum = mix(sum, digest(v.Field(i)))
+		}
+	}
+	return sum
+}
+
+func digestElements(v reflect.Value) (sum uint64) {
+	if v.Kind() == reflect.Slice && v.Type().Elem().Kind() == reflect.Uint8 {
+		return maphash.Bytes(hashSeed, v.Bytes())
+	}
+	for i := range min(v.Len(), mostValues) {
+		sum = mix(sum, digest(v.Index(i)))
+	}
+	return sum
+}
+
+// traits are those of a type.
+type traits struct {
+	local  bool // it is declared in the module under test
+	opaque bool // it is a library's struct with private fields, which may be caches or belong to other goroutines
+	locked bool // it is a struct with a mutex
+	refers bool // its values may refer to regions
+}
+
+var knownTraits sync.Map // by reflect.Type
+
+func traitsOf(t reflect.Type) traits {
+	if known, ok := knownTraits.Load(t); ok {
+		return known.(traits)
+	}
+	x := traits{local: t.PkgPath() == "main" || source.IsLocal(t.PkgPath())}
+	switch t.Kind() {
+	case reflect.Pointer, reflect.Interface, reflect.Slice, reflect.Map:
+		x.refers = true
+	case reflect.Array:
+		x.refers = traitsOf(t.Elem()).refers
+	case reflect.Struct:
+		readable := x.local || t.PkgPath() == "" || t.PkgPath() == "bytes" || t.PkgPath() == "container/list"
+		for f := range t.Fields() {
+			x.opaque = x.opaque || !readable && !f.IsExported() || strings.HasPrefix(f.Type.PkgPath(), "google.golang.org/protobuf/")
+			x.locked = x.locked || strings.HasSuffix(f.Type.String(), "Mutex")
+			x.refers = x.refers || traitsOf(f.Type).refers
+		}
+	}
+	knownTraits.Store(t, x)
+	return x
+}
