@@ -63,6 +63,6 @@ type Monitor[Node any] interface {
 	Enter()
 
 	// Worked is called within steps: every 1,024 records, every 65,536 effects, and before a large write.
-	// The amount is that number; such a write counts as 1,024.
+	// The amount is that number; such a write counts as 1,024. It is 0 when many held sends need more memory.
 	Worked(amount int)
 }
