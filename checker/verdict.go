@@ -96,9 +96,12 @@ func (r Result) WithRetry(again func(Budget) Result) Result {
 	return r
 }
 
+// CanRetry reports whether r is undecided, and a larger budget may decide it.
+func (r Result) CanRetry() bool { return r.Verdict == Unknown && r.again != nil }
+
 // Retry judges an undecided result again, with another budget. Others stay as they are.
 func (r Result) Retry(budget Budget) Result {
-	if r.Verdict != Unknown || r.again == nil {
+	if !r.CanRetry() {
 		return r
 	}
 	return r.again(budget)

@@ -37,6 +37,8 @@ type Evidence struct {
 	Warning string `json:"-"`          // a reason to doubt the verdict, in the same words for all runs
 	Suspect bool   `json:",omitempty"` // the history is undecided, but probably wrong
 
+	OutOfBudget bool `json:",omitempty"` // it is undecided and not suspect, and a larger budget may decide it
+
 	// Limit is the CPU time after which a guest in a busy loop was killed; 0: none was.
 	Limit time.Duration
 

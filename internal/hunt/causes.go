@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"distsim/faults"
 	"distsim/internal/cause"
 )
 
@@ -22,6 +23,36 @@ func ReadKnown(file string) (Known, error) {
 		known = append(known, cause.Tally{Entry: e})
 	}
 	return known, err
+}
+
+func (k Known) clone() Known {
+	k = slices.Clone(k)
+	for i := range k {
+		k[i].Seeds, k[i].Narrower = slices.Clone(k[i].Seeds), slices.Clone(k[i].Narrower)
+	}
+	return k
+}
+
+// Named returns a tally for each name: its own, or a new one.
+func (k Known) Named(names []string) (all Known) {
+	for _, name := range names {
+		t := cause.Tally{Entry: cause.Entry{Name: name}}
+		if i := slices.IndexFunc(k, func(t cause.Tally) bool { return t.Name == name }); i >= 0 {
+			t = k[i]
+		}
+		all = append(all, t)
+	}
+	return all
+}
+
+// Plans lists the files that the entries name.
+func (k Known) Plans() (files []string) {
+	for _, t := range k {
+		if t.Plan != "" {
+			files = append(files, t.Plan)
+		}
+	}
+	return files
 }
 
 // Find returns the first tally that accepts a cause; nil if it is not known.
@@ -74,6 +105,9 @@ type Group struct {
 	Also     []string // the further new causes in those runs, sorted
 	Seeds    []uint64 // in order; none if only saved plans fail so
 	Smallest Size     // of those seeds
+	Reported bool     // one of its runs had that standing
+
+	plan faults.Plan // of the smallest
 }
 
 // AddSeed adds a failing seed. Seeds may come in any order.

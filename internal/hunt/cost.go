@@ -77,8 +77,8 @@ func (c Cost) ofSeed() Cost {
 	return c
 }
 
-// Limits are what ends a hunt.
-type Limits struct {
+// A Scope is how far a hunt may go.
+type Scope struct {
 	CPU     CPULimit
 	For     time.Duration // 0: none
 	Seeds   uint64        // likewise
@@ -90,7 +90,7 @@ type Limits struct {
 }
 
 // Forecast says what a seed will cost, and how far the limits of the command go.
-func (c Cost) Forecast(l Limits) string {
+func (c Cost) Forecast(l Scope) string {
 	if c.HasMatrix() && l.From <= c.matrix.Seeds() {
 		return c.forecastMatrix(l)
 	}
@@ -117,7 +117,7 @@ func (c Cost) Forecast(l Limits) string {
 }
 
 // seedsIn is how many seeds begin within a limit, if a run without faults takes some of it, and a costly seed some further time.
-func (l Limits) seedsIn(limit, run, further time.Duration) string {
+func (l Scope) seedsIn(limit, run, further time.Duration) string {
 	count := func(each time.Duration) uint64 {
 		return min(uint64(limit/max(each, time.Millisecond))+uint64(l.Workers), cmp.Or(l.Seeds, math.MaxUint64))
 	}

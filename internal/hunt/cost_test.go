@@ -17,7 +17,7 @@ func TestTheCostOfATestIsForecast(t *testing.T) {
 	if got, want := cost.String(), "that took 5s of CPU time: web 60%, db 25%, setup 10%"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
-	for want, f := range map[string]Limits{
+	for want, f := range map[string]Scope{
 		"5s to 15s, so the default budget of 40s covers about 3 to 9 seeds; --for runs more": {CPU: DefaultCPULimit(), Seeds: 3000},
 		"5s to 15s, so --cpu-time 1m0s covers about 5 to 13 seeds":                           {CPU: CPULimit{Time: time.Minute}},
 		"5s to 15s, so --for 4m0s covers about 9 to 25 seeds":                                {For: 4 * time.Minute},
@@ -33,7 +33,7 @@ func TestTheCostOfATestIsForecast(t *testing.T) {
 func TestTheForecastCountsWhatTheCacheDoesNotSpare(t *testing.T) {
 	cost := Cost{cpu: time.Second, work: map[string]time.Duration{"web": 8 * time.Second}, shared: 7 * time.Second}
 	const want = "1s to 11s once its boots are cached, so --cpu-time 1m0s covers about 6 to 61 seeds"
-	if got := cost.Forecast(Limits{CPU: CPULimit{Time: time.Minute}, Workers: 1}); !strings.HasSuffix(got, want) {
+	if got := cost.Forecast(Scope{CPU: CPULimit{Time: time.Minute}, Workers: 1}); !strings.HasSuffix(got, want) {
 		t.Errorf("got %q, want %q at its end", got, want)
 	}
 }
@@ -42,7 +42,7 @@ func TestTheForecastOfAMatrixFollowsTheMachineAndThePreparation(t *testing.T) {
 	b := &recovery.Baseline{RoundWork: 1_000_000, Sites: make([]sites.Site, 40)}
 	allows := func(c matrix.Column, _ sim.NodeID) bool { return c == matrix.Reset }
 	cost := Cost{matrix: matrix.Build(matrix.Test{Baseline: b, Allows: allows})}
-	limits := Limits{CPU: CPULimit{Time: 30 * time.Second}, From: 1, Workers: 1}
+	limits := Scope{CPU: CPULimit{Time: 30 * time.Second}, From: 1, Workers: 1}
 	wantForecast := func(want string) {
 		t.Helper()
 		if got := cost.Forecast(limits); !strings.HasSuffix(got, want) {

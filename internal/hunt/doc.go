@@ -1,7 +1,9 @@
-// Package hunt has what all runs of many seeds share, whether go test, simctl or weaken begins them. Each of those
-// keeps its own text and JSON.
+// Package hunt has the rules of every run of many seeds. A [Session] is a state machine without a loop: go test, rapid,
+// the fuzzer, simctl and simfleet each drive it, and keep only their own text and JSON.
 //
-// loop.go runs seeds in parallel and enters them in order · causes.go groups failures and counts known ones
-// repeat.go runs the first seeds again · budget.go ends a hunt early · totals.go sums up · verdict.go judges
+// session.go orders the jobs · result.go decides what becomes of a run · causes.go groups failures and counts known ones
+// undecided.go bounds the runs without a verdict · repeat.go runs the first seeds again
+// saved.go and nearby.go are about regression tests · limits.go and budget.go end a hunt early
+// totals.go sums up · verdict.go judges · loop.go runs seeds in parallel for a driver, and enters them in order
 // test.go is a test that simctl runs · baseline.go and cost.go are its run without faults
 package hunt

@@ -38,7 +38,7 @@ func (c Cost) OfRepeat(work uint64) time.Duration { return c.onThisMachine(matri
 func (c Cost) MatrixSeeds() uint64 { return c.matrix.Seeds() }
 
 // forecastMatrix says what the fault matrix will cost, and how many of its cells the limits of the command cover.
-func (c Cost) forecastMatrix(l Limits) string {
+func (c Cost) forecastMatrix(l Scope) string {
 	all := c.matrix.Report().Cells
 	text := fmt.Sprintf("the fault matrix has %d cells in %s, and takes about %v of CPU time",
 		len(all), matrix.SeedsOf(all), matrix.Roughly(c.onThisMachine(matrix.Cost(all))))

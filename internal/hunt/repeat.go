@@ -2,9 +2,7 @@ package hunt
 
 import (
 	"cmp"
-	"iter"
 	"slices"
-	"sync"
 
 	"distsim/faults"
 	"distsim/internal/startup"
@@ -17,89 +15,89 @@ const RepeatedSeeds = 3
 // repeatWork is what repeating seeds with guests may cost by default, unless the cheapest alone costs more.
 const repeatWork = 2_000_000
 
-// Repeats keeps the runs of a hunt's first seeds. One that takes another course when it runs again, after all the
-// others, shows that the code is not deterministic. Seeds may be kept in parallel.
-type Repeats struct {
-	From, Count uint64
-
-	mu   sync.Mutex
-	runs []*run.Result
+// A RepeatRule says which runs a hunt repeats. One that takes another course after other runs shows that the code is
+// not deterministic. The zero value repeats none.
+type RepeatRule struct {
+	Count        uint64 // of the first seeds
+	After        uint64 // how many seeds must have run
+	AfterFailure uint64 // likewise, once one has failed; 0: none is repeated if that ends the hunt
+	GuestsOnly   bool
+	Cheapest     bool // only as far as their guests stay within a limit of work
 }
 
-// Covers reports whether a seed is one of the first.
-func (f *Repeats) Covers(seed uint64) bool { return seed >= f.From && seed-f.From < f.Count }
+// Repeats reports whether a numbered seed is one of the first.
+func (s *Session) Repeats(seed uint64) bool { return seed >= s.From && s.index(seed) < s.Repeat.Count }
 
-// Keep keeps a run if its seed is one of the first.
-func (f *Repeats) Keep(r *run.Result) {
-	if !f.Covers(r.Plan.Seed) {
-		return
+// keep keeps a run that has no new violation, if it is to be repeated.
+func (s *Session) keep(r Result) {
+	isFirst := s.Repeats(r.Seed)
+	if s.Drawn {
+		isFirst = s.ran <= s.Repeat.Count
 	}
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	f.runs = append(f.runs, r)
+	if isFirst && r.Run != nil && (!s.Repeat.GuestsOnly || r.Run.Guests.Any()) {
+		s.first = append(s.first, r)
+	}
 }
 
-// Empty reports whether no run is kept.
-func (f *Repeats) Empty() bool { return len(f.runs) == 0 }
+// WantsRepeat reports whether enough seeds have run for that.
+func (s *Session) WantsRepeat() bool {
+	after := s.Repeat.After
+	if s.Stopped() || s.failed && s.Repeat.AfterFailure > 0 {
+		after = s.Repeat.AfterFailure
+	}
+	return !s.repeated && after > 0 && max(s.ran, s.offered) >= after
+}
 
-// DropExpensive leaves only the cheapest runs, as far as their guests stay within a limit of work.
-func (f *Repeats) DropExpensive() {
-	slices.SortFunc(f.runs, func(a, b *run.Result) int {
-		return cmp.Or(cmp.Compare(a.GuestWork, b.GuestWork), cmp.Compare(a.Plan.Seed, b.Plan.Seed))
+// RepeatIsDue reports, once, that it is time to call Retrace. Jobs asks after each job of seeds.
+func (s *Session) RepeatIsDue() bool {
+	if len(s.first) == 0 || !s.WantsRepeat() {
+		return false
+	}
+	s.repeated = true
+	s.Unrepeated = !s.affordsRepeat()
+	if s.Repeat.Cheapest {
+		s.dropExpensive()
+	}
+	return !s.Unrepeated
+}
+
+func (s *Session) dropExpensive() {
+	slices.SortFunc(s.first, func(a, b Result) int {
+		return cmp.Or(cmp.Compare(a.Run.GuestWork, b.Run.GuestWork), cmp.Compare(a.Seed, b.Seed))
 	})
 	var work uint64
-	for i, r := range f.runs {
-		work += r.GuestWork
+	for i, r := range s.first {
+		work += r.Run.GuestWork
 		if i > 0 && (work > repeatWork || sharesBoot(r)) {
-			f.runs = f.runs[:i]
+			s.first = s.first[:i]
 			return
 		}
 	}
 }
 
-// IsCostly reports whether the repetitions take long enough for a user to wonder.
-func (f *Repeats) IsCostly() bool { return slices.ContainsFunc(f.runs, sharesBoot) }
+// RepeatIsCostly reports whether Retrace takes long enough for a user to wonder.
+func (s *Session) RepeatIsCostly() bool { return slices.ContainsFunc(s.first, sharesBoot) }
 
 // sharesBoot reports whether the work of a run leaves out a costly boot, which a repetition really makes.
-func sharesBoot(r *run.Result) bool {
-	return slices.ContainsFunc(r.Plan.Params, func(p faults.Param) bool { return p.Name == startup.BootSeedParam })
+func sharesBoot(r Result) bool {
+	_, shares := r.Run.Plan.Param(startup.BootSeedParam)
+	return shares
 }
 
-// LeastWork is that of the cheapest run that is kept; 0 if there is none.
-func (f *Repeats) LeastWork() (least uint64) {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	for _, r := range f.runs {
-		least = min(cmp.Or(least, r.GuestWork), r.GuestWork)
-	}
-	return least
-}
-
-// planToRepeat is the bare seed of a result, or its own plan if the test has a fault matrix. Such a seed may take
-// several runs, and a limit may have ended it early.
-func planToRepeat(r *run.Result) faults.Plan {
-	if r.Coverage != nil && r.Coverage.Matrix != nil {
-		return r.Plan
-	}
-	return faults.Plan{Version: faults.Version, Seed: r.Plan.Seed}
-}
-
-// A Repeat is what has come of running a seed again.
-type Repeat struct {
-	First    *run.Result
-	Unsteady *run.Unsteady // nil: it took the same course
-}
-
-// Run runs the seeds again, the last one first: what earlier runs have left behind then differs from the first time.
-func (f *Repeats) Run(again func(faults.Plan, run.Options) (*run.Result, error)) iter.Seq2[Repeat, error] {
-	slices.SortFunc(f.runs, func(a, b *run.Result) int { return cmp.Compare(b.Plan.Seed, a.Plan.Seed) })
-	return func(yield func(Repeat, error) bool) {
-		for _, first := range f.runs {
-			plan := planToRepeat(first)
-			unsteady, err := run.Retrace(first, func(opt run.Options) (*run.Result, error) { return again(plan, opt) }, plan.Seed == f.From)
-			if !yield(Repeat{first, unsteady}, err) {
-				return
-			}
+// Retrace carries out a job to repeat. It runs the highest seed first: what earlier runs have left behind then differs
+// from the first time. It returns the first run that does not repeat, which fails the hunt, or nil.
+func (s *Session) Retrace(again func(faults.Plan, run.Options) (*run.Result, error)) (*run.Result, *run.Unsteady, error) {
+	slices.SortFunc(s.first, func(a, b Result) int { return cmp.Compare(a.Seed, b.Seed) })
+	for i, first := range slices.Backward(s.first) {
+		plan := first.Plan
+		if c := first.Run.Coverage; c != nil && c.Matrix != nil { // the seed may take several runs, and a limit may have ended it early
+			plan = first.Run.Plan
+		}
+		unsteady, err := run.Retrace(first.Run, func(opt run.Options) (*run.Result, error) { return again(plan, opt) }, i == 0)
+		if unsteady != nil || err != nil {
+			s.failed, s.halted = true, true
+			return first.Run, unsteady, err
 		}
 	}
+	return nil, nil, nil
 }

@@ -55,6 +55,10 @@ type ShardRun struct {
 	Shard
 	From uint64 `json:"from"`
 	Ran  uint64 `json:"ran"`
+
+	// The reports of earlier versions, and those of Compose projects, lack these.
+	Hunt    string `json:"hunt,omitempty"`              // a digest of the subject and its parameters
+	Expects bool   `json:"expects_violation,omitempty"` // some seed of the whole hunt must fail
 }
 
 // ShardRuns are those of a report: one, or several once reports are merged.

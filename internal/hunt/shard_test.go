@@ -36,11 +36,11 @@ func TestAShardIsKOfN(t *testing.T) {
 }
 
 func TestTheSeedsOfShardsAreNamedAsRanges(t *testing.T) {
-	odd, even := ShardRun{Shard{1, 2}, 1, 5}, ShardRun{Shard{2, 2}, 2, 2}
+	odd, even := ShardRun{Shard: Shard{1, 2}, From: 1, Ran: 5}, ShardRun{Shard: Shard{2, 2}, From: 2, Ran: 2}
 	for want, runs := range map[string]ShardRuns{
 		"1-5, 7, 9":                      {odd, even},
 		"2, 4":                           {even},
-		"1, 3, 5, 7, 9, 11 and 494 more": {{Shard{1, 2}, 1, 500}},
+		"1, 3, 5, 7, 9, 11 and 494 more": {{Shard: Shard{1, 2}, From: 1, Ran: 500}},
 	} {
 		if got := runs.Seeds(); got != want {
 			t.Errorf("got %q, want %q", got, want)

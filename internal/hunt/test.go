@@ -9,7 +9,7 @@ import (
 	"distsim/sim/run"
 )
 
-// A Test is a simtest.Config that simctl runs as go test does, without a testing.T. Its methods may be called in parallel.
+// A Test is what simctl hunts: a scenario, or a simtest.Config without a testing.T. Its methods may be called in parallel.
 type Test interface {
 	// Run runs a plan.
 	Run(faults.Plan, run.Options) (*run.Result, error)
@@ -31,8 +31,8 @@ type Test interface {
 	// WithBaseline returns the same test with the Baseline of another process, so that it need not make that run.
 	WithBaseline(data []byte) Test
 
-	// Seeds is the default number of those.
-	Seeds() uint64
+	// Traits says how it is hunted.
+	Traits() Traits
 
 	// Summarize fills in NotTested and Summary of the totals.
 	Summarize(*Sweep)
@@ -41,6 +41,25 @@ type Test interface {
 	// that expects something.
 	Report(*run.Result, *faults.Expect) string
 }
+
+// Traits are what differs between the hunts of tests.
+type Traits struct {
+	Seeds  uint64 // by default
+	Repeat RepeatRule
+
+	// Measured says that a Control precedes its seeds, and that its report has Totals. Such seeds are costly, so a
+	// failure is announced at once, and runs again only to be reported.
+	Measured bool
+}
+
+// Unmeasured has the methods of a Test that only a measured one needs.
+type Unmeasured struct{}
+
+func (Unmeasured) Control(func(string)) Control              { return Control{} }
+func (Unmeasured) KeepIn(Store)                              {}
+func (Unmeasured) Baseline() []byte                          { return nil }
+func (Unmeasured) Summarize(*Sweep)                          {}
+func (Unmeasured) Report(*run.Result, *faults.Expect) string { return "" }
 
 // A Store keeps the results of a test's runs between commands. Its methods may be called in parallel.
 type Store interface {
@@ -67,32 +86,6 @@ type Control struct {
 	Pace   Pace
 }
 
-// A SavedPlan is the result of a plan that a team keeps as a regression test.
-type SavedPlan struct {
-	File   string `json:"file"`
-	Result string `json:"result"` // one of the constants below
-
-	// Of its first new cause, or of the property that is undecided.
-	Cause    string `json:"cause,omitempty"`
-	Narrow   string `json:"narrow_cause,omitempty"`
-	Property string `json:"property,omitempty"`
-	Detail   string `json:"detail,omitempty"`
-}
-
-// The results of a saved plan.
-const (
-	PlanPassed       = "pass"
-	PlanKnown        = "known"
-	PlanFailed       = "fail"
-	PlanInconclusive = "inconclusive"
-)
-
-// Fails reports whether the plan has a new cause.
-func (p SavedPlan) Fails() bool { return p.Result == PlanFailed }
-
-// Undecided reports whether a checker could not decide it.
-func (p SavedPlan) Undecided() bool { return p.Result == PlanInconclusive }
-
 // A Pace is the CPU time that some work has taken on this machine. The zero Pace was not measured.
 type Pace struct {
 	CPU  time.Duration
@@ -105,6 +98,7 @@ type Spent struct{ CPU, Wall time.Duration }
 // Options are what simctl adds to a hunt.
 type Options struct {
 	CPU   CPULimit
+	Meter Meter       // that also reads other processes; nil: RealMeter
 	Plans []SavedPlan // that have run; one that fails ends the hunt before its seeds, unless it keeps going
 
 	Known Known // with what their plans have shown; the hunt counts in a copy

@@ -17,13 +17,16 @@ type Sweep struct {
 	Events    uint64
 	Simulated time.Duration
 	Totals    *Totals // nil unless it is a test
+	Plans     []SavedPlan
+	Tallies   Known // nil in a report that was read from JSON
 
-	Failed    bool // some seed has a violation that is neither expected nor known
-	Known     bool // some seed has a known one
-	Expected  bool // some seed has an expected one
-	Missing   bool // some seed lacks a violation that every seed must have
-	Unseen    bool // no seed has the violation that some must have
-	Undecided bool // a checker could not decide some seed
+	Failed   bool // some seed has a violation that is neither expected nor known
+	Known    bool // some seed has a known one
+	Expected bool // some seed has an expected one
+	Missing  bool // some seed lacks a violation that every seed must have
+	Unseen   bool // no seed has the violation that some must have
+
+	Undecided Undecideds
 
 	Stuck       bool // some seed was still running long after the time was up
 	Setback     bool // the code under test has killed its workers, or differs between them
@@ -86,15 +89,15 @@ func (s *Sweep) Reasons() (all []Reason) {
 	for reason, applies := range []bool{
 		Interrupted:      s.Interrupted,
 		WithoutFaults:    totals.WithoutFaults && (s.Failed || vacuous),
-		PlanFails:        slices.ContainsFunc(totals.Plans, SavedPlan.Fails),
+		PlanFails:        slices.ContainsFunc(s.Plans, SavedPlan.Fails),
 		Setback:          s.Setback,
 		Violations:       s.Failed,
 		MissingViolation: s.Missing,
 		Vacuous:          vacuous,
 		MissingCoverage:  len(s.Coverage.Missing()) > 0,
 		NeverViolated:    s.Unseen,
-		Undecided:        s.Undecided,
-		PlanUndecided:    slices.ContainsFunc(totals.Plans, SavedPlan.Undecided),
+		Undecided:        s.Undecided.AreTooMany(s.Ran),
+		PlanUndecided:    slices.ContainsFunc(s.Plans, SavedPlan.Undecided),
 		Stuck:            s.Stuck,
 		EndedEarly:       s.Known && s.Checker && totals.EndedEarly == s.Ran && s.enoughRuns(),
 		NoSeeds:          s.Ran == 0 && !s.IdleShard,

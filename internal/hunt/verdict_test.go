@@ -18,7 +18,7 @@ func TestVerdicts(t *testing.T) {
 	}{
 		"a pass":                         {Sweep{Ran: 2}, NoViolations, 0},
 		"a known cause":                  {Sweep{Ran: 2, Known: true}, OnlyKnown, 0},
-		"a new cause beside a known one": {Sweep{Ran: 2, Known: true, Failed: true, Undecided: true}, Violations, 1},
+		"a new cause beside a known one": {Sweep{Ran: 2, Known: true, Failed: true, Undecided: Undecideds{Count: 1}}, Violations, 1},
 		"an interrupt":                   {Sweep{Ran: 2, Failed: true, Interrupted: true}, Interrupted, 130},
 		"no success":                     {Sweep{Ran: 2, Coverage: noSuccess}, Vacuous, 1},
 		"no success in a replay":         {Sweep{Ran: 1, Coverage: noSuccess}, NoViolations, 0},

@@ -47,8 +47,8 @@ func TestTheBudgetOfATestEndsItsHunt(t *testing.T) {
 func TestAResumedHuntHasOnlyTheCPUTimeThatIsLeft(t *testing.T) {
 	h := asTest(t, 1, func() time.Duration { return time.Second })
 	h.Simctl.CPU.Time = time.Hour
-	c := h.newChase(h.emptyReport(), time.Now())
-	c.spent = time.Hour
+	c := h.newChase()
+	c.session.Limits.Before.CPU = time.Hour
 	state := c.state(false)
 	h.Resume = &state
 	if rep, err := h.Run(t.Context()); err != nil || rep.Ran != 1 {

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"time"
 
 	"distsim/faults"
 	"distsim/internal/hunt"
@@ -29,12 +28,13 @@ type Batch struct {
 // Batch runs the seeds from to to, inclusive, on one thread. It fails when the context ends.
 func (h *Hunt) Batch(ctx context.Context, from, to uint64) (*Batch, error) {
 	b := &Batch{From: from, Plans: map[uint64]faults.Plan{}}
-	c := h.newChase(h.emptyReport(), time.Time{})
+	c := h.newChase()
+	c.session.Known = nil // the process that adds up the batches counts those
 	l := hunt.Loop[outcome]{From: from, To: max(from, to)}
 	l.Worker = func() func(uint64) (outcome, error) {
 		w := sim.New(sim.Config{})
 		return func(seed uint64) (o outcome, err error) {
-			if o, w, err = h.try(w, seed); err != nil {
+			if o, w, err = c.try(w, seed); err != nil {
 				err = fmt.Errorf("seed %d: %w", seed, err)
 			}
 			return o, err
@@ -42,8 +42,12 @@ func (h *Hunt) Batch(ctx context.Context, from, to uint64) (*Batch, error) {
 	}
 	l.Enter = func(seed uint64, o outcome) (more bool) {
 		b.Hashes = append(b.Hashes, o.hash)
-		more = c.enter(seed, o) && seed < to && (h.Keep || len(c.rep.Failures) == 0)
-		if !more || c.hangs > b.Hangs {
+		more = c.enter(seed, o) && seed < to
+		hangs := o.failure != nil && o.failure.hangsForGood()
+		if hangs {
+			b.Hangs++
+		}
+		if !more || hangs {
 			b.endPart(c)
 		}
 		return more
@@ -61,7 +65,7 @@ func (b *Batch) endPart(c *chase) {
 	for _, x := range c.rep.Failures {
 		b.Plans[x.Seed] = x.Plan
 	}
-	b.Parts, b.Hangs = append(b.Parts, c.state(false).Data), c.hangs
+	b.Parts = append(b.Parts, c.state(false).Data)
 	c.rep = c.hunt.emptyReport()
 }
 

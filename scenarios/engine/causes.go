@@ -34,6 +34,8 @@ type Symptom struct {
 
 	// OtherPlan is set if another cell of the seed's batch has shown it, so that the seed's plan lacks it.
 	OtherPlan bool `json:"other_plan,omitempty"`
+
+	OutOfBudget bool `json:"out_of_budget,omitempty"` // it is a check that a larger budget may decide
 }
 
 // Names are those of its cause. It is for simctl, and not part of the API.
@@ -58,18 +60,11 @@ type KnownCause struct {
 func (r *HuntReport) Groups() *hunt.Groups {
 	var groups hunt.Groups
 	for i := range r.Failures {
-		x := &r.Failures[i]
-		var names []string
-		for _, n := range namesOf(x.symptoms()) {
-			names = append(names, n.Narrow)
-		}
-		groups.Of(names...).AddSeed(hunt.Size{Faults: x.Faults, Operations: x.Operations, Seed: x.Seed})
+		x := r.Failures[i].result()
+		groups.Of(hunt.NarrowNames(x.Symptoms)...).AddSeed(x.Size)
 	}
 	return &groups
 }
-
-// causes are the groups as JSON has them.
-func (r *HuntReport) causes() []Cause { return r.CausesOf(r.Groups()) }
 
 // CausesOf returns the groups of the report as JSON has them. It is for simctl, and not part of the API.
 func (r *HuntReport) CausesOf(groups *hunt.Groups) (all []Cause) {
@@ -118,7 +113,7 @@ func (s *Scenario) Symptoms(r *Run) ([]Symptom, error) {
 	}
 	var all []Symptom
 	for _, c := range cause.Of(r.Result, stories) {
-		x := Symptom{Cause: c.Released, Property: c.Finding.Property, Detail: c.Finding.Detail, NarrowCause: c.Narrow}
+		x := Symptom{Cause: c.Released, Property: c.Finding.Property, Detail: c.Finding.Detail, NarrowCause: c.Narrow, OutOfBudget: c.Finding.Evidence.OutOfBudget}
 		reported := slices.ContainsFunc(r.Report.Properties, func(p PropertyReport) bool { return p.Name == x.Property }) // see Hunt.BlackBox
 		switch {
 		case x.Property == p.Name && c.Finding.Verdict.Broken() && (x.Detail == p.Detail || len(all) == 0 || all[0].Property != p.Name):
@@ -138,7 +133,7 @@ func (s *Scenario) storiesOf(r *run.Result) (stories []*story.Story, diverged st
 	if !cause.NeedsStories(r) {
 		return nil, "", nil
 	}
-	if s.Test != nil && len(r.Trace.Records()) > 0 { // only a seed that is reported is then checked for determinism
+	if s.test().Traits().Measured && len(r.Trace.Records()) > 0 { // only a seed that is reported is then checked for determinism
 		return r.Stories(), "", nil
 	}
 	again, d, err := run.Repeat(r, func(o run.Options) (*run.Result, error) {
@@ -162,7 +157,7 @@ func (s *Scenario) failureOf(o outcome, r *Run, p PropertyReport) (*Failure, err
 	}
 	x := o.as(p)
 	x.Faults, x.Operations = len(o.plan.Faults), r.Report.History.Ops
-	if s.Test != nil {
+	if s.test().Traits().Measured {
 		x.Lookahead = r.Result.Lookahead()
 	}
 	if len(all) > 0 {
@@ -171,71 +166,57 @@ func (s *Scenario) failureOf(o outcome, r *Run, p PropertyReport) (*Failure, err
 	return &x, nil
 }
 
-// unknown returns the symptoms of a failure whose causes are not known.
-func (r *HuntReport) unknown(x *Failure) []Symptom {
-	return slices.DeleteFunc(x.symptoms(), func(s Symptom) bool { return r.known.Find(s.Names()) != nil })
-}
-
-func (s Symptom) violated() bool { return s.Cause != s.Property+": "+cause.Inconclusive }
-
-// isNew reports whether a run has an unexpected violation whose cause is not known.
-func (r *HuntReport) isNew(o outcome) bool {
-	return o.failure != nil && slices.ContainsFunc(r.unknown(o.failure), Symptom.violated)
-}
-
-// admit counts the known causes of the next failing run, and lists it if it has a new one.
-func (r *HuntReport) admit(x Failure) {
-	r.known.CountSeed(x.Seed, namesOf(x.symptoms()))
-	for i, k := range r.known {
-		r.Known[i].Count, r.Known[i].Seeds = k.Count, append([]uint64{}, k.Seeds...)
-		r.Known[i].NarrowNames = slices.Clone(k.Narrower)
+// result is the failure as a session takes it.
+func (x *Failure) result() hunt.Result {
+	r := hunt.Result{Size: hunt.Size{Faults: x.Faults, Operations: x.Operations, Seed: x.Seed}, Hangs: x.hangsForGood(), Further: true}
+	for _, s := range x.symptoms() {
+		r.Symptoms = append(r.Symptoms, hunt.Symptom{Names: s.Names(), Property: s.Property, Detail: s.Detail})
 	}
-	left := r.unknown(&x)
-	switch i := slices.IndexFunc(left, Symptom.violated); {
-	case i >= 0:
+	return r
+}
+
+// admit adds a failing run to the report, with only those of its symptoms that are not known.
+func (r *HuntReport) admit(x Failure, fresh []hunt.Symptom) {
+	var left []Symptom
+	all := x.symptoms()
+	for _, s := range fresh {
+		left = append(left, all[slices.Index(namesOf(all), s.Names)])
+	}
+	switch {
+	case len(left) == 0:
+	case !fresh[0].Violated():
+		outOfBudget := !slices.ContainsFunc(left, func(s Symptom) bool { return !s.OutOfBudget })
+		r.enterUndecided(x.Seed, left[0].Property+": "+left[0].Detail, outOfBudget)
+	default:
 		seed := x
-		x.Cause, x.Property, x.Detail = left[i].Cause, left[i].Property, left[i].Detail
-		x.NarrowCause = left[i].NarrowCause
-		otherPlan := left[i].OtherPlan
-		x.Also = slices.Delete(left, i, i+1)
-		if otherPlan {
+		x.Cause, x.NarrowCause, x.Also = left[0].Cause, left[0].NarrowCause, left[1:]
+		x.Property, x.Detail = left[0].Property, left[0].Detail
+		if left[0].OtherPlan {
 			x.takePlanOf(seed)
 		}
 		x.Plan = cause.Put(x.Plan, x.NarrowCause)
 		r.Failures = append(r.Failures, x)
-	case len(left) > 0:
-		r.Undecided++
-		r.Doubtful, r.Reason = first(r.Doubtful, x.Seed), cmp.Or(r.Reason, left[0].Property+": "+left[0].Detail)
 	}
 }
 
-// setKnown gives a report its known causes, with their counts so far, and with what their plans have shown.
-func (r *HuntReport) setKnown(all []KnownCause, tried hunt.Known) {
-	r.Known, r.known = all, nil
-	for _, k := range all {
-		t := cause.Tally{Entry: cause.Entry{Name: k.Name}, Count: k.Count, Seeds: slices.Clone(k.Seeds), Narrower: slices.Clone(k.NarrowNames)}
-		if i := slices.IndexFunc(tried, func(x cause.Tally) bool { return x.Name == k.Name }); i >= 0 {
-			t.Shown = tried[i].Shown
-		}
-		r.known = append(r.known, t)
+// setKnown copies the counts of a session.
+func (r *HuntReport) setKnown(tallies hunt.Known) {
+	r.Known, r.known = nil, tallies
+	for _, k := range tallies {
+		r.Known = append(r.Known, KnownCause{Name: k.Name, Count: k.Count, Seeds: append([]uint64{}, k.Seeds...),
+			Reason: k.Reason, Gone: k.Gone(r.Ran), NarrowNames: k.Narrower})
 	}
 }
 
-// knownCauses checks Hunt.Known, and returns its empty counts.
-func (h *Hunt) knownCauses() (all []KnownCause, err error) {
+// checkKnown says what is wrong with Hunt.Known.
+func (h *Hunt) checkKnown() error {
 	if len(h.Known) > 0 && h.Crew != nil && !h.Keep {
-		return nil, errors.New("workers stop at a known failure too, unless the hunt was started with --keep-going")
+		return errors.New("workers stop at a known failure too, unless the hunt was started with --keep-going")
 	}
 	for _, name := range h.Known {
 		if why := cause.Unknowable(name); why != "" {
-			return nil, fmt.Errorf("%q cannot be known: %s", name, why)
+			return fmt.Errorf("%q cannot be known: %s", name, why)
 		}
-		all = append(all, KnownCause{Name: name, Seeds: []uint64{}})
 	}
-	return all, nil
-}
-
-// sameCauses reports whether two reports count the same known causes.
-func sameCauses(a, b []KnownCause) bool {
-	return slices.EqualFunc(a, b, func(x, y KnownCause) bool { return x.Name == y.Name })
+	return nil
 }

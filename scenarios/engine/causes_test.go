@@ -34,7 +34,7 @@ func TestCauses(t *testing.T) {
 		}
 	}
 	failures = append(failures, Failure{Seed: 99, Property: "q", Detail: groups[0][0]})
-	causes := (&HuntReport{Failures: failures}).causes()
+	causes := causesOf(failures)
 	if len(causes) != len(groups)+1 {
 		t.Errorf("%d causes, want %d: %+v", len(causes), len(groups)+1, causes)
 	}
@@ -58,7 +58,7 @@ func TestTheSmallestRunStandsForItsCause(t *testing.T) {
 	for i, size := range [][2]int{{3, 1}, {2, 9}, {2, 5}, {2, 5}} {
 		failures = append(failures, Failure{Seed: uint64(i), Cause: "p", Faults: size[0], Operations: size[1]})
 	}
-	if got := (&HuntReport{Failures: failures}).causes(); len(got) != 1 || got[0].Smallest != 2 {
+	if got := causesOf(failures); len(got) != 1 || got[0].Smallest != 2 {
 		t.Errorf("got %+v, want one cause with seed 2", got)
 	}
 }
@@ -125,9 +125,15 @@ func TestKnownCausesAreCountedAndHideNoOthers(t *testing.T) {
 }
 
 func TestAViolationThatSaysInconclusiveIsAFailure(t *testing.T) {
-	var rep HuntReport
-	rep.admit(Failure{Seed: 1, Property: "check", Detail: "the vote on t7: inconclusive"})
+	c := (&Hunt{Scenario: &Scenario{}}).newChase()
+	rep := c.rep
+	c.enterFailure(Failure{Seed: 1, Property: "check", Detail: "the vote on t7: inconclusive"})
 	if len(rep.Failures) != 1 || rep.Undecided != 0 {
 		t.Errorf("got %d failures and %d inconclusive runs, want 1 and 0", len(rep.Failures), rep.Undecided)
 	}
+}
+
+func causesOf(failures []Failure) []Cause {
+	rep := HuntReport{Failures: failures}
+	return rep.CausesOf(rep.Groups())
 }

@@ -11,14 +11,28 @@ import (
 // Failure for each seed. So the further ones are among its symptoms, and take its place if its first cause is known.
 
 // control is how the hunt steers such a seed.
-func (h *Hunt) control(seed uint64) matrix.Control {
-	c := matrix.Control{GoesOn: h.Keep || len(h.Known) > 0}
-	if h.stop != nil {
-		stop := func() bool { return h.stop(seed) }
-		c.Stop = &stop
+func (c *chase) control(seed uint64) matrix.Control {
+	control := matrix.Control{GoesOn: c.hunt.Keep || len(c.hunt.Known) > 0}
+	if c.loop.Over != nil {
+		stop := func() bool { return c.endsBetweenCells(seed) }
+		control.Stop = &stop
 	}
-	return c
+	return control
 }
+
+// endsBetweenCells stops a seed at a limit, after Ctrl-C, or if a lower one has failed.
+func (c *chase) endsBetweenCells(seed uint64) bool {
+	c.loop.Lock()
+	defer c.loop.Unlock()
+	select {
+	case <-c.interrupted:
+		return true
+	default:
+		return seed > c.loop.To || c.session.Enough()
+	}
+}
+
+func (h *Hunt) hasMatrix() bool { return h.baseline != nil && h.baseline.Cost.HasMatrix() }
 
 // addFurther adds the further failures of a seed to its first.
 func (h *Hunt) addFurther(x *Failure, further []*run.Result) error {

@@ -2,30 +2,30 @@ package engine
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"runtime"
 	"slices"
 	"sync"
 	"time"
 
+	"distsim/faults"
 	"distsim/internal/hunt"
 	"distsim/sim"
+	"distsim/sim/run"
 )
 
-// chase is a hunt at work. The report covers the seeds from From without gaps, up to To, to the
+// chase drives the session of a hunt, and keeps its report. That covers the seeds from From without gaps, up to To, to the
 // lowest failure, or to where time was up.
 type chase struct {
-	hunt   *Hunt
-	runner *Hunt              // of its seeds: hunt, or a copy that limits can stop between cells
-	loop   hunt.Loop[outcome] // its lock guards what follows
-
-	rep    *HuntReport
-	over   bool // no seed is left to run
-	ran    uint64
-	first  hunt.Repeats
-	theirs map[uint64]*Report // of those first runs, by seed
-	hangs  int
-	err    error         // why a seed could not be run, which ends the hunt
-	spent  time.Duration // of Options.CPU
+	hunt        *Hunt
+	interrupted <-chan struct{}
+	loop        hunt.Loop[outcome] // its lock guards what follows
+	session     *hunt.Session
+	rep         *HuntReport
+	ran         uint64
+	err         error    // why a seed could not be run, which ends the hunt
+	differs     *Setback // a first seed has another trace here than in the crew
 
 	// wholeSeeds is the state before the first seed that was stopped between its cells, so that a resumed hunt runs that again.
 	// It is nil if there is no such seed, or if a failure has ended the hunt.
@@ -46,15 +46,28 @@ type chase struct {
 	told    struct{ failures, seen int }
 }
 
-func (h *Hunt) newChase(rep *HuntReport, start time.Time) *chase {
-	c := &chase{hunt: h, runner: h, rep: rep, start: start, theirs: map[uint64]*Report{}}
-	c.first.From, c.first.Count = h.From, hunt.RepeatedSeeds
-	c.over = h.From > h.To || h.endsWithPlans()
-	return c
+func (h *Hunt) newChase() *chase {
+	return &chase{hunt: h, session: hunt.Begin(h.settings()), rep: h.emptyReport(), start: time.Now()}
+}
+
+func (h *Hunt) settings() hunt.Settings {
+	o := &h.Simctl
+	s := hunt.Settings{Tried: o.Plans, From: h.From, To: h.To, Shard: o.Shard, KeepGoing: h.Keep, Repeat: h.Scenario.test().Traits().Repeat}
+	s.Known = o.Known.Named(h.Known)
+	s.Limits = hunt.Limits{CPU: o.CPU, Prepared: o.Prepared, Workers: max(h.Workers, runtime.NumCPU())} // all of this process is the hunt's
+	switch {
+	case h.hasMatrix():
+		s.Limits.Meter, s.Limits.Cost, s.Limits.For = hunt.LiveMeter, h.baseline.Cost, h.For
+	case o.CPU.Time > 0 && o.Meter != nil:
+		s.Limits.Meter = o.Meter
+	case o.CPU.Time > 0:
+		s.Limits.Meter = hunt.RealMeter
+	}
+	return s
 }
 
 func (c *chase) run(ctx context.Context) {
-	interrupted := ctx.Done()
+	c.interrupted = ctx.Done()
 	if c.hunt.For > 0 && c.hunt.Crew == nil {
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithTimeout(ctx, c.hunt.For-c.before)
@@ -71,18 +84,23 @@ func (c *chase) run(ctx context.Context) {
 			<-saved
 		}()
 	}
-	if c.hunt.Crew != nil {
-		c.delegate(ctx)
-		return
+	for job := range c.session.Jobs() {
+		switch {
+		case job.Kind == hunt.Repeat:
+			c.repeat()
+		case c.hunt.Crew != nil:
+			c.delegate(ctx)
+		default:
+			c.runHere(ctx, job)
+		}
+		if c.err != nil || c.left || errors.Is(ctx.Err(), context.Canceled) {
+			break
+		}
 	}
-	if !c.over {
-		c.runHere(ctx, interrupted)
-	}
-	c.repeat(ctx)
 }
 
-// runHere runs the seeds that the report does not cover yet.
-func (c *chase) runHere(ctx context.Context, interrupted <-chan struct{}) {
+// runHere runs the seeds of a job.
+func (c *chase) runHere(ctx context.Context, job hunt.Job) {
 	news, over := make(chan struct{}, 1), make(chan struct{})
 	defer close(over)
 	go func() { // Found may take its time
@@ -97,27 +115,20 @@ func (c *chase) runHere(ctx context.Context, interrupted <-chan struct{}) {
 	}()
 	h, l := c.hunt, &c.loop
 	l.Step = h.Simctl.Shard.Step()
-	l.From, l.To, l.Workers = h.From+c.rep.Ran*l.Step, h.To, h.Workers
-	l.Worker, l.Enter = c.worker, c.enter
-	limits := c.newLimits(interrupted)
-	if limits.cpu != nil {
-		l.Enough = limits.enough
-	}
+	l.From, l.To, l.Workers = job.From, job.To, h.Workers
+	l.Worker, l.Enter, l.Enough = c.worker, c.enter, c.session.Enough
 	if h.hasMatrix() {
-		l.Over = limits.enough
-		steered := *h
-		steered.stop = limits.betweenCells
-		c.runner = &steered
+		l.Over = c.session.Enough
 	}
 	l.Owed = func() bool { // on a busy machine a short hunt's time can be up before any worker has started
 		return l.From == h.From && h.For >= time.Millisecond && ctx.Err() == context.DeadlineExceeded
 	}
 	l.Last = func(o outcome) bool {
 		c.slowest = max(c.slowest, o.took)
-		return !h.Keep && c.rep.isNew(o)
+		return !h.Keep && c.isNew(o)
 	}
 	l.Ended = func() { c.ended(news) }
-	c.wait(ctx, interrupted, l.Start(ctx))
+	c.wait(ctx, l.Start(ctx))
 	c.err = l.Err()
 }
 
@@ -125,7 +136,7 @@ func (c *chase) runHere(ctx context.Context, interrupted <-chan struct{}) {
 func (c *chase) worker() func(uint64) (outcome, error) {
 	w := sim.New(sim.Config{})
 	return func(seed uint64) (o outcome, err error) {
-		o, w, err = c.runner.try(w, seed)
+		o, w, err = c.try(w, seed)
 		if err != nil {
 			return o, err
 		}
@@ -136,22 +147,67 @@ func (c *chase) worker() func(uint64) (outcome, error) {
 // enter adds the next seed to the report, and reports whether the hunt goes on.
 func (c *chase) enter(_ uint64, o outcome) (more bool) {
 	switch {
-	case !c.hunt.Keep && c.rep.isNew(o):
+	case !c.hunt.Keep && c.isNew(o):
 		c.wholeSeeds = nil
 	case o.partial && c.wholeSeeds == nil:
 		state := c.encodeState(false)
 		c.wholeSeeds = &state
 	}
 	c.rep.enter(o)
-	c.keepFirst(o)
-	if o.failure != nil && o.failure.hangsForGood() {
-		c.hangs++
+	r := hunt.Result{Size: hunt.Size{Seed: o.seed}}
+	if o.failure != nil {
+		r = o.failure.result()
 	}
-	return c.hangs < mostHangs
+	r.Plan, r.Run, r.Work, r.Further = o.asked, o.first, o.work, false
+	if _, fresh := c.session.Enter(ofSeeds, r); o.failure != nil {
+		c.rep.admit(*o.failure, fresh)
+	}
+	return !c.session.Stopped()
 }
 
-// mostHangs end a hunt: what hangs keeps a processor busy.
-const mostHangs = 3
+var ofSeeds = hunt.Job{Kind: hunt.Seeds}
+
+// enterFailure adds that of a seed which is not entered by itself.
+func (c *chase) enterFailure(x Failure) {
+	_, fresh := c.session.Enter(ofSeeds, x.result())
+	c.rep.admit(x, fresh)
+}
+
+// isNew reports whether a run has an unexpected violation whose cause is not known.
+func (c *chase) isNew(o outcome) bool {
+	return o.failure != nil && slices.ContainsFunc(c.session.Fresh(o.failure.result().Symptoms), hunt.Symptom.Violated)
+}
+
+// repeat carries out the job of that kind.
+func (c *chase) repeat() {
+	h := c.hunt
+	if h.Simctl.Notef != nil && c.session.RepeatIsCostly() {
+		h.Simctl.Notef("running a seed again without the cache of boots, to check that it repeats")
+	}
+	first, unsteady, err := c.session.Retrace(func(plan faults.Plan, o run.Options) (*run.Result, error) {
+		return h.Scenario.execute(plan, o, Options{Drawn: h.Drawn, blackBox: h.BlackBox})
+	})
+	c.err = err
+	if unsteady == nil {
+		return
+	}
+	x := Failure{Seed: first.Plan.Seed, Property: unsteady.Property, Cause: unsteady.Property, Detail: unsteady.String(), Plan: first.Recorded(), Report: reportOf(first)}
+	c.loop.Lock()
+	c.rep.Failures, c.differs = slices.Insert(c.rep.Failures, 0, x), nil
+	c.told.failures++
+	c.loop.Unlock()
+	h.tellFailure(x)
+}
+
+// update copies into the report what the session has counted. It needs the lock of the loop.
+func (c *chase) update() {
+	s := c.session
+	c.rep.setKnown(s.Known)
+	c.rep.setPlans(s.Tried)
+	if t := c.rep.Test; t != nil {
+		t.SpentNS, t.Unrepeated, t.StoppedBy = int64(s.SpentCPU()), s.Unrepeated, s.StoppedBy()
+	}
+}
 
 // ended counts a seed, and signals if there is something to tell.
 func (c *chase) ended(news chan<- struct{}) {
@@ -179,7 +235,7 @@ func (c *chase) checkBuild(o outcome) error {
 	if o.build == build || known {
 		return nil
 	}
-	again, _, err := c.hunt.try(nil, seed)
+	again, _, err := c.try(nil, seed)
 	if err != nil {
 		return err
 	}

@@ -1,7 +1,6 @@
 package engine
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -38,38 +37,32 @@ func (c *chase) delegate(ctx context.Context) {
 		hashes = append(hashes, b.Hashes[:min(len(b.Hashes), hunt.RepeatedSeeds-len(hashes))]...)
 		return c.enterBatch(b)
 	})
-	if err == nil && c.repeats() && !c.hunt.OtherBuild {
-		err = c.repeatHere(ctx, hashes)
+	if err == nil && c.session.WantsRepeat() && !c.hunt.OtherBuild {
+		err = c.runFirstHere(hashes)
 	}
 	if c.rep.Interrupted = errors.Is(err, context.Canceled); !c.rep.Interrupted && !errors.As(err, &c.rep.Setback) {
 		c.err = err
 	}
 }
 
-// repeatHere is repeat for first seeds that ran elsewhere. If they are steady here, they must still have
-// the hashes that they had there.
-func (c *chase) repeatHere(ctx context.Context, hashes []uint64) (differs error) {
+// runFirstHere gives the session the first seeds to repeat. They must have the hashes that they had elsewhere.
+func (c *chase) runFirstHere(hashes []uint64) error {
 	for i, there := range hashes {
 		seed := c.hunt.From + uint64(i)
 		if slices.ContainsFunc(c.rep.Failures, func(x Failure) bool { return x.Seed == seed }) {
 			continue
 		}
-		o, _, err := c.hunt.try(nil, seed)
+		o, _, err := c.try(nil, seed)
 		if err != nil {
 			return err
 		}
-		c.first.Keep(o.first)
-		c.theirs[seed] = o.report
-		if o.hash != there && differs == nil {
-			differs = &Setback{"nondeterministic", seed, seed, fmt.Sprintf(
+		c.session.Enter(ofSeeds, hunt.Result{Size: hunt.Size{Seed: seed}, Plan: o.asked, Run: o.first, Further: true})
+		if o.hash != there && c.differs == nil {
+			c.differs = &Setback{"nondeterministic", seed, seed, fmt.Sprintf(
 				"seed %d is not deterministic: its trace hash was %016x, but a rerun gives %016x", seed, there, o.hash)}
 		}
 	}
-	before := len(c.rep.Failures)
-	if c.repeat(ctx); c.err != nil || len(c.rep.Failures) > before {
-		return c.err
-	}
-	return differs
+	return nil
 }
 
 func (c *chase) enterBatch(b *Batch) (more bool, err error) {
@@ -83,37 +76,25 @@ func (c *chase) enterBatch(b *Batch) (more bool, err error) {
 	if err != nil {
 		return false, err
 	}
-	for i := 0; i < len(parts) && !c.over; i++ {
-		for _, x := range parts[i].Failures {
-			if x.hangsForGood() {
-				c.hangs++
-			}
-		}
+	more = true
+	for i := 0; i < len(parts) && more; i++ {
 		c.rep.merge(parts[i])
-		c.over = c.rep.Ran-1 == c.hunt.To-c.hunt.From || c.hangs == mostHangs || len(c.rep.Failures) > 0 && !c.hunt.Keep
+		c.session.Skip(parts[i].Ran, 0)
+		for _, x := range parts[i].Failures {
+			c.enterFailure(x)
+		}
+		more = c.rep.Ran-1 != c.hunt.To-c.hunt.From && !c.session.Stopped()
 	}
 	if c.hunt.Progress != nil {
 		c.hunt.Progress(c.rep.Ran)
 	}
-	return !c.over, nil
+	return more, nil
 }
 
 // merge is enter for the sums of the next seeds.
 func (r *HuntReport) merge(next *HuntReport) {
-	r.Ran += next.Ran
-	r.Events += next.Events
-	r.VirtualNS += next.VirtualNS
-	r.Declared, r.FirstSeen = r.Declared+next.Declared, cmp.Or(r.FirstSeen, next.FirstSeen)
-	r.Undecided, r.Doubtful = r.Undecided+next.Undecided, cmp.Or(r.Doubtful, next.Doubtful)
-	r.Reason = cmp.Or(r.Reason, next.Reason)
-	r.Missing, r.Lacking = r.Missing+next.Missing, cmp.Or(r.Lacking, next.Lacking)
-	for _, x := range next.Failures {
-		r.admit(x)
-	}
+	r.Add(next)
 	r.Seen = append(r.Seen, next.Seen[:min(len(next.Seen), max(0, r.listed-len(r.Seen)))]...)
-	r.promise = r.promise.or(next.promise)
-	r.Coverage.Add(&next.Coverage)
-	r.addTotals(next.Test)
 	both := min(len(r.Measures), len(next.Measures))
 	for i := range both {
 		r.Measures[i].merge(&next.Measures[i])

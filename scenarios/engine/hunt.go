@@ -53,18 +53,20 @@ type Hunt struct {
 
 	Simctl hunt.Options // it is not part of the API
 
-	baseline *hunt.Baseline         // of a test, after Prepare
-	stop     func(seed uint64) bool // is asked between the cells of a fault matrix, while seeds run here; may be nil
+	baseline *hunt.Baseline // of a test, after Prepare
 }
 
 // outcome is what the hunt keeps of one run.
 type outcome struct {
-	partial bool // it was stopped between two cells or episodes
+	outOfBudget bool // see hunt.Result
+	partial     bool // it was stopped between two cells or episodes
 
 	seed   uint64
 	hash   uint64
 	report *Report
-	plan   faults.Plan
+	asked  faults.Plan
+	plan   faults.Plan // of a run with a violation
+	work   uint64
 	first  *run.Result // of one of the seeds that run again
 	replay []string
 	build  string // that ran it; "": this one
@@ -96,18 +98,12 @@ func (h *Hunt) sweep(ctx context.Context) (*HuntReport, error) {
 	if h.BlackBox && h.Scenario.Elsewhere != nil {
 		return nil, errBlackBoxElsewhere
 	}
-	start := time.Now()
-	known, err := h.knownCauses()
-	if err != nil {
+	if err := h.checkKnown(); err != nil {
 		return nil, err
 	}
-	rep := h.emptyReport()
-	rep.setKnown(known, h.Simctl.Known)
-	if rep.Test != nil {
-		rep.Test.Plans = h.Simctl.Plans
-	}
 	defer debug.SetGCPercent(debug.SetGCPercent(400)) // short-lived worlds: trade memory for time
-	c := h.newChase(rep, start)
+	c := h.newChase()
+	rep := c.rep
 	if h.Resume != nil {
 		if err := c.resume(h.Resume); err != nil {
 			return nil, err
@@ -130,13 +126,15 @@ func (h *Hunt) sweep(ctx context.Context) (*HuntReport, error) {
 	for i := range rep.Measures {
 		rep.Measures[i].settle()
 	}
-	rep.Causes = rep.causes()
+	c.update()
+	rep.Setback = cmp.Or(rep.Setback, c.differs)
+	rep.Causes = rep.CausesOf(rep.Groups())
 	rep.Covered = "none"
 	if rep.Ran > 0 {
 		rep.Covered = covered(h.From, h.From+rep.Ran-1)
 	}
 	if shard := h.Simctl.Shard; shard.IsValid() {
-		rep.Shards = hunt.ShardRuns{{Shard: shard, From: h.From, Ran: rep.Ran}}
+		rep.Shards = hunt.ShardRuns{{Shard: shard, From: h.From, Ran: rep.Ran, Expects: rep.promise == SometimesFails}}
 		rep.Covered = cmp.Or(rep.Shards.Seeds(), rep.Covered)
 	}
 	if m := rep.Coverage.Matrix; m != nil && h.hasMatrix() {
@@ -149,7 +147,7 @@ func (h *Hunt) sweep(ctx context.Context) (*HuntReport, error) {
 func (h *Hunt) emptyReport() *HuntReport {
 	rep := &HuntReport{Scenario: h.Scenario.Name, BlackBox: h.BlackBox, From: h.From, To: &h.To, Failures: []Failure{}, Seen: []Failure{},
 		Coverage: noCoverage(), listed: cmp.Or(h.Declared, seenFirst)}
-	if h.Scenario.Test != nil {
+	if h.Scenario.test().Traits().Measured {
 		rep.addTotals(&hunt.Totals{})
 	}
 	return rep
@@ -157,19 +155,20 @@ func (h *Hunt) emptyReport() *HuntReport {
 
 // try runs one seed in a world that the next one will reset; the run's report
 // stays. After a hang that is another world, as nothing can stop the code in the old one.
-func (h *Hunt) try(w *sim.World, seed uint64) (outcome, *sim.World, error) {
+func (c *chase) try(w *sim.World, seed uint64) (outcome, *sim.World, error) {
+	h := c.hunt
 	values, err := h.shape(seed)
 	if err != nil {
 		return outcome{}, w, err
 	}
 	plan := faults.Plan{Version: faults.Version, Seed: seed, Scenario: h.Scenario.Name, Params: planParams(values)}
-	repeated := seed-h.From < hunt.RepeatedSeeds
+	repeated := c.session.Repeats(seed)
 	in := w
 	if repeated { // its world is compared later
 		in = nil
 	}
 	began := time.Now()
-	ran, err := h.Scenario.runIn(in, plan, Options{Drawn: h.Drawn, blackBox: h.BlackBox, cells: h.control(seed)})
+	ran, err := h.Scenario.runIn(in, plan, Options{Drawn: h.Drawn, blackBox: h.BlackBox, cells: c.control(seed)})
 	if err != nil {
 		return outcome{}, w, err
 	}
@@ -179,7 +178,7 @@ func (h *Hunt) try(w *sim.World, seed uint64) (outcome, *sim.World, error) {
 		o.took = took
 	}
 	if repeated {
-		o.first = ran.Result
+		o.first, o.asked = ran.Result, plan
 	} else if ran.World != nil {
 		w = ran.World
 	}
@@ -191,11 +190,11 @@ func (h *Hunt) try(w *sim.World, seed uint64) (outcome, *sim.World, error) {
 
 // outcomeOf sums up a finished run.
 func (h *Hunt) outcomeOf(seed uint64, ran *Run) (o outcome, err error) {
-	o = outcome{seed: seed, hash: ran.Result.Hash, report: ran.Report}
+	o = outcome{seed: seed, hash: ran.Result.Hash, report: ran.Report, work: ran.Result.GuestWork, outOfBudget: hunt.OutOfBudget(ran.Result)}
 	if h.Scenario.Elsewhere != nil { // here the build cannot change, but it covers guests, which drawn parameters can choose
 		o.build = ran.Result.Build
 	}
-	if h.Scenario.Test != nil {
+	if h.Scenario.test().Traits().Measured {
 		o.totals = hunt.TotalsOf(ran.Result)
 		o.partial = ran.Result.Coverage != nil && len(ran.Result.Coverage.Partial) > 0
 	}

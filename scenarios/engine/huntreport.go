@@ -1,7 +1,6 @@
 package engine
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
@@ -48,6 +47,13 @@ type HuntReport struct {
 
 	Known []KnownCause `json:"known,omitempty"` // one for each of Hunt.Known
 
+	// Of the undecided runs, those that a larger budget may decide, and the first seeds of those. A few do not make the
+	// hunt inconclusive.
+	OutOfBudget      uint64   `json:"out_of_budget,omitempty"`
+	OutOfBudgetSeeds []uint64 `json:"out_of_budget_seeds,omitempty"`
+
+	Plans []SavedPlan `json:"saved_plans,omitempty"` // that ran before the seeds; those of a Compose project are in Test
+
 	Test *hunt.Totals `json:"test,omitempty"` // only for the JSON of simctl test; its type is not part of the API
 
 	Shards hunt.ShardRuns `json:"shards,omitempty"` // if it has only some shards' seeds; its type is not part of the API
@@ -56,6 +62,9 @@ type HuntReport struct {
 	promise Promise
 	listed  int // how many Seen may be
 }
+
+// SavedPlan is the result of a plan that a team keeps as a regression test.
+type SavedPlan = hunt.SavedPlan
 
 // seenFirst is how many runs with declared violations a report lists if it is not asked for
 // some number.
@@ -97,7 +106,7 @@ type Small struct {
 	CutShort bool `json:"cut_short,omitempty"` // the budget or an interrupt ended the search
 }
 
-// enter adds the outcome of the next seed.
+// enter adds the outcome of the next seed, except for its failure.
 func (r *HuntReport) enter(o outcome) {
 	r.Ran++
 	r.Events += o.report.Events
@@ -109,7 +118,6 @@ func (r *HuntReport) enter(o outcome) {
 	r.Coverage.Add(o.report.Coverage)
 	r.addTotals(o.totals)
 	if o.failure != nil {
-		r.admit(*o.failure)
 		return
 	}
 	switch o.report.Verdict {
@@ -117,13 +125,65 @@ func (r *HuntReport) enter(o outcome) {
 		r.see(o)
 	}
 	if o.report.Verdict == "unknown" || o.report.undecided() {
-		r.Undecided++
-		r.Doubtful, r.Reason = first(r.Doubtful, o.seed), cmp.Or(r.Reason, o.report.whyUndecided())
+		r.enterUndecided(o.seed, o.report.whyUndecided(), o.outOfBudget)
 	}
 	if o.report.AsDeclared != nil && !*o.report.AsDeclared {
 		r.Missing++
 		r.Lacking = first(r.Lacking, o.seed)
 	}
+}
+
+func (r *HuntReport) enterUndecided(seed uint64, reason string, outOfBudget bool) {
+	one := HuntReport{Undecided: 1, Doubtful: &seed, Reason: reason}
+	if outOfBudget {
+		one.OutOfBudget, one.OutOfBudgetSeeds = 1, []uint64{seed}
+	}
+	r.addUndecided(&one)
+}
+
+func (r *HuntReport) undecideds() hunt.Undecideds {
+	return hunt.Undecideds{Count: r.Undecided, OutOfBudget: r.OutOfBudget, Seeds: r.OutOfBudgetSeeds}
+}
+
+func (r *HuntReport) addUndecided(other *HuntReport) {
+	u := r.undecideds()
+	u.Add(other.undecideds())
+	r.Undecided, r.OutOfBudget, r.OutOfBudgetSeeds = u.Count, u.OutOfBudget, u.Seeds
+	r.Doubtful = lowest(r.Doubtful, other.Doubtful)
+	if r.Doubtful == other.Doubtful {
+		r.Reason = other.Reason
+	}
+}
+
+// Add adds the counts and the coverage of a report on other seeds. It leaves the lists of runs, the known causes and the
+// measures as they are.
+func (r *HuntReport) Add(other *HuntReport) {
+	r.Ran += other.Ran
+	r.Events += other.Events
+	r.VirtualNS += other.VirtualNS
+	r.Declared, r.FirstSeen = r.Declared+other.Declared, lowest(r.FirstSeen, other.FirstSeen)
+	r.Missing, r.Lacking = r.Missing+other.Missing, lowest(r.Lacking, other.Lacking)
+	r.addUndecided(other)
+	r.promise = r.promise.or(other.promise)
+	r.Coverage.Add(&other.Coverage)
+	r.addTotals(other.Test)
+}
+
+// lowest is that of two seeds, which may be nil.
+func lowest(a, b *uint64) *uint64 {
+	if a == nil || b != nil && *b < *a {
+		return b
+	}
+	return a
+}
+
+// setPlans enters the results of the saved plans.
+func (r *HuntReport) setPlans(plans []SavedPlan) {
+	if r.Test != nil {
+		r.Test.Plans = plans
+		return
+	}
+	r.Plans = plans
 }
 
 func (r *HuntReport) addTotals(t *hunt.Totals) {
@@ -173,15 +233,17 @@ func (r *HuntReport) Sweep() *hunt.Sweep {
 	s := &hunt.Sweep{
 		Ran: r.Ran, Coverage: r.Coverage, Events: r.Events, Simulated: time.Duration(r.VirtualNS), Totals: r.Test,
 		Failed: len(r.Failures) > 0, Expected: r.Declared > 0, Missing: r.Missing > 0,
-		Undecided: r.Undecided > 0, Stuck: len(r.Stuck) > 0, Setback: r.Setback != nil, Interrupted: r.Interrupted,
+		Undecided: r.undecideds(), Plans: r.Plans, Tallies: r.known,
+		Stuck: len(r.Stuck) > 0, Setback: r.Setback != nil, Interrupted: r.Interrupted,
 	}
 	s.IdleShard = len(r.Shards) == 1 && r.To != nil && r.From > *r.To
-	s.Unseen = r.promise == SometimesFails && r.Declared == 0 && r.Ran > 0
+	expects := r.promise == SometimesFails || slices.ContainsFunc(r.Shards, func(x hunt.ShardRun) bool { return x.Expects })
+	s.Unseen = expects && r.Declared == 0 && r.Ran > 0
 	s.Known = slices.ContainsFunc(r.Known, func(k KnownCause) bool { return k.Count > 0 })
 	if r.Test != nil {
 		replay := r.To != nil && *r.To == r.From
 		s.OneSeedCounts = r.Test.WithoutFaults || !replay && !r.Interrupted
-		s.Checker = r.Coverage.NeedsSuccess
+		s.Checker, s.Plans = r.Coverage.NeedsSuccess, r.Test.Plans
 		s.Coverage.Audience = advice.Compose // a stored coverage lacks it
 	}
 	return s

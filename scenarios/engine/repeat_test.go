@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"distsim/internal/hunt"
 	"distsim/sim"
 )
 
@@ -49,7 +50,7 @@ func TestHuntEndsAfterAFewHangs(t *testing.T) {
 	})
 	s.Hang = 40 * time.Millisecond
 	rep := huntSeeds(t, Hunt{Scenario: s, From: 1, To: 1 << 40, Keep: true})
-	if len(rep.Failures) != mostHangs || rep.Failures[0].Property != "hang" || rep.Ran < mostHangs || rep.Ran > 100 {
-		t.Errorf("after %d runs: %+v, want %d hangs", rep.Ran, rep.Failures, mostHangs)
+	if len(rep.Failures) != hunt.MostHangs || rep.Failures[0].Property != "hang" || rep.Ran < hunt.MostHangs || rep.Ran > 100 {
+		t.Errorf("after %d runs: %+v, want %d hangs", rep.Ran, rep.Failures, hunt.MostHangs)
 	}
 }

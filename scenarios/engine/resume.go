@@ -5,7 +5,10 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
+
+	"distsim/internal/hunt"
 )
 
 // HuntState is how far a hunt is: what Hunt.Save is told, and Hunt.Resume goes on from.
@@ -87,7 +90,8 @@ func (c *chase) state(over bool) HuntState {
 
 // encodeState needs the lock of the loop.
 func (c *chase) encodeState(over bool) HuntState {
-	k := huntData{Report: *c.rep, Build: c.build, Seed: c.buildSeed, SpentNS: int64(c.spent), Promise: c.rep.promise}
+	c.update()
+	k := huntData{Report: *c.rep, Build: c.build, Seed: c.buildSeed, SpentNS: int64(c.session.SpentCPU()), Promise: c.rep.promise}
 	k.Report.WallNS = int64(c.wall())
 	for i := range c.rep.Measures {
 		k.Pools = append(k.Pools, keep(&c.rep.Measures[i].pool))
@@ -137,20 +141,25 @@ func (c *chase) resume(from *HuntState) error {
 	if r.Scenario != h.Scenario.Name || r.BlackBox != h.BlackBox || r.From != h.From || r.Ran > 0 && r.Ran-1 > h.To-h.From {
 		return fmt.Errorf("the saved state belongs to another hunt, of %q from seed %d", r.Scenario, r.From)
 	}
-	if !sameCauses(r.Known, c.rep.Known) {
+	if !slices.EqualFunc(r.Known, h.Known, func(k KnownCause, name string) bool { return k.Name == name }) {
 		return errors.New("the known causes have changed since the hunt began; restore their file, or omit --resume to start over")
 	}
 	r.To, r.listed = c.rep.To, c.rep.listed
-	r.setKnown(r.Known, h.Simctl.Known)
-	if r.Test != nil {
-		r.Test.Plans = h.Simctl.Plans
-		r.Test.StoppedBy = ""
-	}
 	*c.rep = *r
-	c.spent = time.Duration(k.SpentNS)
 	c.build, c.buildSeed = k.Build, k.Seed
 	c.before, c.ran = time.Duration(r.WallNS), r.Ran
-	c.over = c.over || r.Ran > 0 && r.Ran-1 == (h.To-h.From)/h.Simctl.Shard.Step() || len(r.Failures) > 0 && !h.Keep
+
+	s := c.session
+	s.Limits.Before = hunt.Spent{CPU: time.Duration(k.SpentNS), Wall: c.before}
+	s.Skip(r.Ran, cmp.Or(r.Test, &hunt.Totals{}).Work)
+	for _, x := range r.Failures {
+		failed := x.result()
+		failed.Hangs = false // in a process that has ended
+		s.Enter(ofSeeds, failed)
+	}
+	for i, counted := range r.Known {
+		s.Known[i].Count, s.Known[i].Seeds, s.Known[i].Narrower = counted.Count, counted.Seeds, counted.NarrowNames
+	}
 	return nil
 }
 
@@ -188,7 +197,7 @@ func (h *Hunt) Again(x *Failure) error {
 	if h.OtherBuild && h.Scenario.Declare == nil {
 		return fmt.Errorf("seed %d cannot run here: this program has no scenario %q", x.Seed, h.Scenario.Name)
 	}
-	o, _, err := h.try(nil, x.Seed)
+	o, _, err := h.newChase().try(nil, x.Seed)
 	if err == nil && h.OtherBuild && !o.reproduces(x) {
 		err = fmt.Errorf("seed %d runs differently in this build; use the program that began the hunt", x.Seed)
 	}

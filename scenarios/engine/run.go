@@ -77,12 +77,17 @@ func (s *Scenario) runIn(w *sim.World, plan faults.Plan, opt Options) (*Run, err
 
 // resultIn is runIn without the report.
 func (s *Scenario) resultIn(w *sim.World, plan faults.Plan, opt Options) (*run.Result, error) {
-	o := run.Options{World: w, Shortcuts: opt.Shortcuts, Repeats: opt.Repeats, Records: opt.Records, Fingerprint: opt.Fingerprint, FreezeCheck: opt.FreezeCheck, ListOperations: opt.listed, Budget: s.Budget, Hang: s.Hang,
+	o := run.Options{World: w, Shortcuts: opt.Shortcuts, Repeats: opt.Repeats, Records: opt.Records, Fingerprint: opt.Fingerprint, FreezeCheck: opt.FreezeCheck, ListOperations: opt.listed,
 		Cells: opt.cells, MaxRecords: opt.MaxRecords, Break: opt.Break, Fields: opt.Fields, Display: opt.Display}
 	if c := opt.explored; c != nil {
 		o.Chooser, o.Explore = c, c.Explore()
 	}
-	plan.Scenario = s.Name
+	return s.execute(plan, o, opt)
+}
+
+// execute runs a plan here or elsewhere. Of opt, it reads only how a hunt generates faults.
+func (s *Scenario) execute(plan faults.Plan, o run.Options, opt Options) (*run.Result, error) {
+	plan.Scenario, o.Budget, o.Hang = s.Name, s.Budget, s.Hang
 	if s.Elsewhere != nil {
 		return s.Elsewhere(plan, o)
 	}

@@ -1,7 +1,6 @@
 package engine
 
 import (
-	"distsim/faults"
 	"distsim/faults/shrink"
 	"distsim/sim/run"
 	"distsim/sim/run/reduce"
@@ -30,14 +29,7 @@ func (s *Scenario) Shrink(failing *run.Result, property string, o reduce.Options
 
 // Subject is the scenario as package reduce runs it.
 func (s *Scenario) Subject() reduce.Subject {
-	execute := s.Elsewhere
-	if execute == nil {
-		execute = func(plan faults.Plan, o run.Options) (*run.Result, error) { return s.here(plan, o, false) }
-	}
-	subject := reduce.Subject{Sizes: s.SizesElsewhere, Run: func(plan faults.Plan, o run.Options) (*run.Result, error) {
-		plan.Scenario, o.Budget, o.Hang = s.Name, s.Budget, s.Hang
-		return execute(plan, o)
-	}}
+	subject := reduce.Subject{Sizes: s.SizesElsewhere, Run: scenarioTest{scenario: s}.Run}
 	if s.Elsewhere == nil {
 		subject.Sizes = s
 	}

@@ -26,7 +26,7 @@ func (c *chase) patience() (least, more time.Duration) {
 }
 
 // wait waits for the workers, but not for ever for runs that do not end.
-func (c *chase) wait(ctx context.Context, interrupted <-chan struct{}, done <-chan struct{}) {
+func (c *chase) wait(ctx context.Context, done <-chan struct{}) {
 	select {
 	case <-done:
 		return
@@ -41,7 +41,7 @@ func (c *chase) wait(ctx context.Context, interrupted <-chan struct{}, done <-ch
 	select {
 	case <-done:
 		return
-	case <-interrupted:
+	case <-c.interrupted:
 	case <-time.After(more):
 	}
 	running, early := c.loop.Abandon()
@@ -56,8 +56,8 @@ func (c *chase) salvage() {
 	c.loop.Lock()
 	defer c.loop.Unlock()
 	for _, o := range c.early {
-		if c.rep.isNew(o) && (c.hunt.Keep || len(c.rep.Failures) == 0) {
-			c.rep.admit(*o.failure)
+		if c.isNew(o) && !c.session.Stopped() {
+			c.enterFailure(*o.failure)
 		}
 	}
 }

@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -11,27 +12,55 @@ import (
 	"distsim/sim/run"
 )
 
-// What a hunt does more if its scenario has a Test. The methods are for simctl, and not part of the API.
+// Every hunt is that of a hunt.Test. The exported methods of this file are for simctl, and not part of the API.
 
-// testReportVersion is that of the JSON of simctl test.
+// test is the one that the scenario stands for, or else the scenario itself.
+func (s *Scenario) test() hunt.Test { return cmp.Or[hunt.Test](s.Test, scenarioTest{scenario: s}) }
+
+// scenarioTest adapts a scenario.
+type scenarioTest struct {
+	hunt.Unmeasured
+	scenario *Scenario
+}
+
+func (t scenarioTest) Run(plan faults.Plan, o run.Options) (*run.Result, error) {
+	return t.scenario.execute(plan, o, Options{})
+}
+
+func (t scenarioTest) RunWithoutFaults(plan faults.Plan, o run.Options) (*run.Result, error) {
+	plan.Faults = []faults.Entry{}
+	return t.Run(plan, o)
+}
+
+func (t scenarioTest) WithBaseline([]byte) hunt.Test { return t }
+
+// repeatFrom is how many seeds a hunt of a scenario must have tried to repeat the first.
+const repeatFrom = 20
+
+func (scenarioTest) Traits() hunt.Traits {
+	return hunt.Traits{Repeat: hunt.RepeatRule{Count: hunt.RepeatedSeeds, After: repeatFrom, AfterFailure: repeatFrom}}
+}
+
+// testReportVersion is that of the JSON of simctl test, and of shards.
 const testReportVersion = 1
 
 // Prepare sets Hunt.Simctl, and measures a test, which messages call by a label. It returns a report if the test fails
 // with a saved plan or without any fault, and is not to go on with its seeds, or if it is to have no faults.
 func (h *Hunt) Prepare(ctx context.Context, label string, o hunt.Options) (*HuntReport, error) {
 	h.Simctl = o
-	if h.Scenario.Test == nil {
-		return nil, nil
-	}
-	if h.endsWithPlans() {
+	test := h.Scenario.test()
+	if hunt.Begin(h.settings()).Stopped() {
 		return h.sweep(ctx) // of no seed
+	}
+	if !test.Traits().Measured {
+		return nil, nil
 	}
 	if o.Check != nil {
 		if err := o.Check(); err != nil {
 			return nil, err
 		}
 	}
-	h.baseline = hunt.Measure(h.Scenario.Test, label, h.Keep, o.Notef)
+	h.baseline = hunt.Measure(test, label, h.Keep, o.Notef)
 	if o.NoFaults {
 		return h.onlyWithoutFaults(ctx)
 	}
@@ -49,15 +78,10 @@ func (h *Hunt) Prepare(ctx context.Context, label string, o hunt.Options) (*Hunt
 	return nil, nil
 }
 
-// endsWithPlans reports whether a saved plan keeps the seeds from running.
-func (h *Hunt) endsWithPlans() bool {
-	return !h.Keep && slices.ContainsFunc(h.Simctl.Plans, hunt.SavedPlan.Fails)
-}
-
 // forecast says what the seeds of a test will cost.
 func (h *Hunt) forecast() {
 	if h.baseline != nil && h.Resume == nil && h.From <= h.To {
-		h.Simctl.Notef("%s", h.baseline.Cost.Forecast(hunt.Limits{CPU: h.Simctl.CPU, For: h.For, Seeds: h.To - h.From + 1, Workers: h.Workers, From: h.From, Shard: h.Simctl.Shard, Prepared: h.Simctl.Prepared}))
+		h.Simctl.Notef("%s", h.baseline.Cost.Forecast(hunt.Scope{CPU: h.Simctl.CPU, For: h.For, Seeds: h.To - h.From + 1, Workers: h.Workers, From: h.From, Shard: h.Simctl.Shard, Prepared: h.Simctl.Prepared}))
 	}
 }
 
@@ -116,12 +140,12 @@ func (h *Hunt) runWithoutFaults(ctx context.Context) (*HuntReport, error) {
 // Conclude completes the report of a test, and returns the verdict on any hunt.
 func (h *Hunt) Conclude(rep *HuntReport) hunt.Reason {
 	sweep := rep.Sweep()
-	if rep.Test != nil {
+	if rep.Test != nil || len(rep.Shards) > 0 {
 		rep.Version = testReportVersion
-		rep.Test.Vacuous = rep.Vacuous()
 	}
-	if rep.Test != nil && h.Scenario.Test != nil {
-		h.Scenario.Test.Summarize(sweep)
+	if rep.Test != nil {
+		rep.Test.Vacuous = rep.Vacuous()
+		h.Scenario.test().Summarize(sweep)
 	}
 	return sweep.Verdict()
 }

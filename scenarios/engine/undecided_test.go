@@ -1,9 +1,11 @@
 package engine
 
 import (
+	"slices"
 	"testing"
 
 	"distsim/checker"
+	"distsim/sim"
 	"distsim/sim/run"
 )
 
@@ -51,5 +53,23 @@ func TestFirstBroken(t *testing.T) {
 	}
 	if got := (&CasesReport{Families: []FamilyCases{{}}}).FirstBroken(); got != nil {
 		t.Errorf("nothing is broken, and the first is %+v", got)
+	}
+}
+
+func TestAHuntToleratesAFewRunsThatAreOutOfBudget(t *testing.T) {
+	s := spoiled(func(*sim.Proc) {})
+	s.Declare = func(Values) Declaration { return Declaration{AllowNoSuccess: true} }
+	s.Judge = func(_ Values, w *sim.World) ([]checker.Result, error) {
+		r := checker.Result{Property: "hard", Verdict: checker.Holds}
+		if w.Seed() == 7 {
+			r.Verdict = checker.Unknown
+		}
+		return []checker.Result{r.WithRetry(func(checker.Budget) checker.Result { return r })}, nil
+	}
+	for seeds, want := range map[uint64]int{19: 3, 20: 0} {
+		rep := huntSeeds(t, Hunt{Scenario: s, From: 1, To: seeds})
+		if rep.Exit() != want || rep.Undecided != 1 || !slices.Equal(rep.OutOfBudgetSeeds, []uint64{7}) {
+			t.Errorf("%d seeds: exit %d with %v undecided, want %d with seed 7", seeds, rep.Exit(), rep.OutOfBudgetSeeds, want)
+		}
 	}
 }

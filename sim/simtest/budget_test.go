@@ -15,7 +15,7 @@ var midnight = time.Unix(0, sim.WallEpoch)
 
 // ticking is a meter on which each reading takes so much wall time and CPU time.
 func ticking(wall, cpu time.Duration) hunt.Meter {
-	var n time.Duration
+	n := time.Duration(-1)
 	return func() (time.Time, time.Duration) {
 		n++
 		return midnight.Add(n * wall), n * cpu
@@ -44,32 +44,27 @@ func TestBudgetEndsASweep(t *testing.T) {
 		"SIM_CPU_TIME and SIM_TIME": {Config{}, order{cpuTime: 7 * s, keepOn: 90 * s}, s, s, 0, 7, hunt.BudgetSpent},
 		"a model of the test's own": {Config{Seeds: standardSeeds}, order{}, s, s, 0, 1000, hunt.GoesOn},
 	} {
-		r := &runner{cfg: c.cfg.complete(), meter: ticking(c.wall, c.cpu)}
+		r := &runner{cfg: c.cfg.complete(), order: c.order, meter: ticking(c.wall, c.cpu)}
 		var deadline time.Time
 		if c.timeout > 0 {
 			deadline = midnight.Add(c.timeout)
 		}
-		b, batches, why := r.newBudget(c.order, midnight, deadline), 0, hunt.GoesOn
-		for ; why == hunt.GoesOn && batches < 1000; batches++ {
-			why = b.After(0, false)
+		s, batches := hunt.Begin(hunt.Settings{From: 1, To: 1000, Batch: 1, Limits: r.limits(deadline)}), 0
+		for range s.Jobs() {
+			batches++
 		}
+		why := s.Ending
 		if batches != c.batches || why != c.why {
 			t.Errorf("%s: ended after %d batches with reason %d, want %d and %d", name, batches, why, c.batches, c.why)
 		}
 	}
 }
 
-func TestOnlyWorkEndsASweepThatAwaitsCoverage(t *testing.T) {
-	b := (&runner{cfg: Standard().complete(), meter: ticking(time.Hour, time.Hour)}).newBudget(order{}, midnight, time.Time{})
-	if slow, worked := b.After(0, true), b.After(hunt.DefaultCPUTime, true); slow != hunt.GoesOn || worked != hunt.BudgetSpent {
-		t.Errorf("got the reasons %d on a slow machine and %d after the guests' work, want %d and %d", slow, worked, hunt.GoesOn, hunt.BudgetSpent)
-	}
-}
-
 func TestLongSweepShowsProgress(t *testing.T) {
-	b := (&runner{meter: ticking(10*time.Second, 0)}).newBudget(order{}, midnight, time.Time{})
+	r := &runner{site: site{test: "TestX"}, order: order{from: 1}, last: 7}
+	r.hunt = hunt.Begin(hunt.Settings{Limits: hunt.Limits{Meter: ticking(10*time.Second, 0)}})
 	for i, want := range []string{"", "simtest: TestX: no violations in seeds 1-7 so far (20s)\n", ""} {
-		if b.After(0, false); b.progress("TestX", "no violations", 1, 7) != want {
+		if r.hunt.Enough(); r.progress() != want {
 			t.Errorf("after batch %d: want the line %q", i+1, want)
 		}
 	}
@@ -82,7 +77,7 @@ func TestBudgetChangesNoRun(t *testing.T) {
 		build := mailing(mailer{copies: 1}, time.Second)
 		r := newRunner(t, cfg, func(_ testing.TB, w *sim.World) { build(w) })
 		r.meter = ticking(cpu, cpu)
-		r.sweep(t, order{from: 1, to: standardSeeds})
+		r.test(t)
 		contains(t, r.seen.StoppedBy, "the default budget of 40s")
 		return all
 	}

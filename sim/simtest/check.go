@@ -4,6 +4,7 @@ import (
 	"flag"
 	"fmt"
 	"os"
+	"strings"
 	"testing"
 	"time"
 
@@ -18,8 +19,11 @@ import (
 // faults, and reported like a failing seed. It is saved in testdata/sim/<Test>, and runs first until it passes.
 //
 // The flag -rapid.checks sets the number of checks, and -rapid.seed which ones; without it, every go test makes
-// different ones. -rapid.shrinktime stands for SIM_SHRINK. SIM_SEED, SIM_SEEDS and the limits of time are ignored;
-// SIM_PLAN applies. build may run many times, and must not reuse state between calls.
+// different ones. -rapid.shrinktime stands for SIM_SHRINK. With SIM_TIME or SIM_CPU_TIME, rapid goes on for that long.
+// SIM_SEED, SIM_SEEDS, SIM_SHARD and SIM_NO_FAULTS run numbered seeds in its place. All else is as in Run.
+//
+// build may run many times, and must not reuse state between calls. Nodes may assert with t. Such a failure is saved too,
+// but not shrunk, since each run would print its message; a panic is shrunk.
 //
 // The seeds of a Config.System with scripted faults would all play the script, so it gets the lists of [Plans].
 func Check(t *testing.T, cfg Config, build func(w *sim.World)) {
@@ -50,7 +54,7 @@ func (h *search) plans(t testing.TB) *rapid.Generator[faults.Plan] {
 // lists generates plans that list their faults, and reports whether the seeds have scripted faults.
 func (h *search) lists(t testing.TB) (_ *rapid.Generator[faults.Plan], scripted bool) {
 	t.Helper()
-	space, err := h.cfg.space(h.world)
+	space, err := h.cfg.space(h.builder(t))
 	if err != nil {
 		fatalf(t, "simtest: %v", err)
 	}
@@ -82,53 +86,94 @@ func (h *search) tryDrawn(t *rapid.T, plan faults.Plan) {
 	if h.failing != nil && h.failing.generated && h.failing.name != name {
 		return
 	}
-	h.try(t, name, func() *failure { return h.run(t, plan) })
+	h.tryCase(t, name, func() *failure { return h.run(t, plan) })
 }
 
-// check runs the saved plans and then a property, and reports the result.
+// check is the test, with a property in place of numbered seeds.
 func (h *search) check(t *testing.T, property func(*rapid.T)) {
 	t.Helper()
-	if h.served(t) {
-		return
+	switch {
+	case !h.order.isNumbered():
+		h.draw = func(t *testing.T) {
+			t.Helper()
+			h.drawPlans(t, property)
+		}
+	case h.cfg.input != nil && h.order.plan == "":
+		say(t, fmt.Sprintf("simtest: %s: a numbered seed generates its own %s; to repeat a failure that rapid has found, use SIM_PLAN\n", t.Name(), h.cfg.input.param))
 	}
-	if h.order.plan != "" {
-		h.replay(t, h.order.plan)
-		return
-	}
-	if !h.saved(t) {
-		return
-	}
-	h.seen = sightings{}                          // without what saved plans have shown
+	h.test(t)
+}
+
+// drawPlans lets rapid check a property, and reports the failure that it has shrunk.
+func (h *search) drawPlans(t *testing.T, property func(*rapid.T)) {
+	t.Helper()
 	passed := t.Run("plans", func(t *testing.T) { // apart, for rapid ends the test that it fails
 		t.Helper()
-		rapid.Check(t, property)
+		h.t = t
+		limited := func(rt *rapid.T) {
+			rt.Helper()
+			if h.failing != nil || !h.isOver(t) {
+				property(rt)
+			}
+		}
+		if h.order.isTimed() {
+			h.checkUntilOver(t, limited)
+		} else {
+			rapid.Check(t, limited)
+		}
 	})
-	switch {
-	case h.failing != nil:
-		h.report(t)
-	case passed:
-		h.sum(t)
+	if h.failing != nil {
+		h.reportFailure(t, h.failing, func(o *Outcome, note string) string { return h.withSmall(t, o, note) })
+	}
+	if !passed && !h.hunt.Stopped() {
+		h.hunt.Halt()
 	}
 }
 
-// sum says what the checks have covered.
-func (h *search) sum(t *testing.T) {
+// isOver does what is due between two checks, and reports whether the hunt wants no more.
+func (h *search) isOver(t *testing.T) bool {
 	t.Helper()
-	runs := h.seen.coverage.Runs
-	h.seen.fail(t, h.seen.sweep(h.cfg.Judge), "the plans")
-	verdict, summary := "FAIL (see above) after", h.seen.covered(h.cfg)
-	if !t.Failed() {
-		verdict = "PASS, no violations in"
-		summary += h.gaps(t, runs > 1) + fewChecks(runs)
+	if h.hunt.RepeatIsDue() {
+		h.retrace(t)
 	}
-	say(t, fmt.Sprintf("simtest: %s: %s %s\n%s", t.Name(), verdict, count(runs, "plan"), summary))
+	h.announceCauses()
+	if line := h.progress(); line != "" {
+		fmt.Print(printable("%s", line))
+	}
+	return h.started.Load() > 0 && (h.hunt.Stopped() || h.hunt.Enough())
+}
+
+// checkUntilOver calls rapid again and again, as long as that gives new checks.
+func (h *search) checkUntilOver(t *testing.T, property func(*rapid.T)) {
+	t.Helper()
+	for {
+		before := h.started.Load()
+		rapid.Check(uncounted{t}, property)
+		if h.isOver(t) || h.started.Load() == before {
+			return
+		}
+		if rapidFlag[uint64]("seed") != 0 {
+			say(t, fmt.Sprintf("simtest: %s: time is left, but -rapid.seed has no further checks; omit it, or raise -rapid.checks\n", h.site.test))
+			return
+		}
+	}
+}
+
+// uncounted drops the line in which rapid counts the checks that have passed.
+type uncounted struct{ *testing.T }
+
+func (t uncounted) Logf(format string, args ...any) {
+	t.Helper()
+	if !strings.HasPrefix(format, "[rapid] OK") {
+		logf(t.T, format, args...)
+	}
 }
 
 // fewChecks is the note of a test that has passed with no more than rapid's default number of checks.
-func fewChecks(runs int) string {
+func (r *runner) fewChecks() string {
 	const byDefault = 100
-	checks := min(runs, rapidFlag[int]("checks"))
-	if checks == 0 || rapidFlag[int]("checks") > byDefault {
+	checks := min(r.seen.coverage.Runs, rapidFlag[int]("checks"))
+	if !r.hunt.Drawn || r.order.isTimed() || checks == 0 || rapidFlag[int]("checks") > byDefault {
 		return ""
 	}
 	return labelledLines("note", []string{

@@ -2,18 +2,18 @@ package simtest
 
 import (
 	"math"
-	"path/filepath"
 	"sync"
 	"testing"
 	"time"
 
+	"pgregory.net/rapid"
+
 	"distsim/faults"
 	"distsim/faults/planfile"
 	"distsim/faults/shrink"
+	"distsim/internal/hunt"
 	"distsim/sim"
 	"distsim/sim/run"
-
-	"pgregory.net/rapid"
 )
 
 // CheckWith is [Check] for a world that depends on an input, such as the size of the cluster, its settings and the
@@ -27,7 +27,7 @@ func CheckWith[In any](t *testing.T, cfg Config, inputs *rapid.Generator[In], bu
 	if cfg.System != nil || inputs == nil || build == nil {
 		t.Fatal("simtest: CheckWith needs a generator and a function that builds the world, and takes no Config.System")
 	}
-	h := &inputSearch{search: newSearch(t, cfg, nil), t: t, searched: map[[2]int]bool{}, extents: map[string]extent{}}
+	h := &inputSearch{search: newSearch(t, cfg, nil), searched: map[[2]int]bool{}, extents: map[string]extent{}}
 	h.cfg.input = inputOf(inputs, build)
 	h.check(t, func(t *rapid.T) {
 		t.Helper()
@@ -48,8 +48,9 @@ func inputOf[In any](inputs *rapid.Generator[In], build func(w *sim.World, in In
 		scale  *measured
 	)
 	in := &input{param: inputParam}
-	in.ofSeed = func(seed uint64) (string, error) {
-		return encode(inputs.Example(int(seed / seedsPerInput % math.MaxInt32)))
+	in.ofSeed = func(plan faults.Plan) (faults.Plan, error) {
+		text, err := encode(inputs.Example(int(plan.Seed / seedsPerInput % math.MaxInt32)))
+		return withParam(plan, inputParam, text), err
 	}
 	in.bind = func(c resolved, text string) (resolved, func(w *sim.World), error) {
 		mu.Lock()
@@ -79,7 +80,6 @@ const (
 // inputSearch is a search whose cases are inputs.
 type inputSearch struct {
 	*search
-	t        *testing.T
 	seed     uint64            // of the check that has failed
 	searched map[[2]int]bool   // the sizes of worlds that have had seedsPerSize
 	extents  map[string]extent // by input
@@ -93,7 +93,7 @@ func (h *inputSearch) tryInput(t *rapid.T, seed uint64, text string) {
 		return
 	}
 	h.seed = seed
-	h.try(t, text, func() *failure {
+	h.tryCase(t, text, func() *failure {
 		if h.failing != nil {
 			return h.smaller(t, text)
 		}
@@ -108,7 +108,7 @@ func (h *inputSearch) tryInput(t *rapid.T, seed uint64, text string) {
 func (h *inputSearch) underSeeds(t T, text string, n int) *failure {
 	for i := range uint64(n) {
 		if f := h.run(t, withParam(seedPlan(h.seed+i), inputParam, text)); f != nil {
-			return h.reduced(h.t, f, h.shrink/3, timeoutShare(h.t))
+			return h.reduced(h.t, f, h.order.shrink/3, timeoutShare(h.t))
 		}
 	}
 	return nil
@@ -170,9 +170,11 @@ func (h *inputSearch) extentOf(plan faults.Plan) extent {
 		return x
 	}
 	bare := faults.Plan{Version: faults.Version, Params: plan.Params, Seed: plan.Seed, Calm: true, Faults: []faults.Entry{}}
-	if r, err := h.candidate(h.t, bare, run.Options{}); err == nil {
-		h.extents[text] = extent{[2]int{len(r.Servers), r.WorkloadClients()}, len(r.Operations), r.End}
-	}
+	apart(func() {
+		if r, err := h.candidate(h.t, bare, run.Options{}); err == nil {
+			h.extents[text] = extent{[2]int{len(r.Servers), r.WorkloadClients()}, len(r.Operations), r.End}
+		}
+	})
 	return h.extents[text]
 }
 
@@ -181,7 +183,7 @@ func (h *inputSearch) extentOf(plan faults.Plan) extent {
 func (h *inputSearch) savedWith(t T, text string) *failure {
 	if h.stored == nil {
 		h.stored = []faults.Plan{}
-		files, _ := filepath.Glob(filepath.Join(h.site.folder(), "*.yaml"))
+		files, _ := hunt.PlansIn(h.site.folder())
 		for _, file := range files {
 			if plan, err := planfile.Read(file); err == nil { // its own subtest reports an error
 				h.stored = append(h.stored, plan)

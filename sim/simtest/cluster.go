@@ -25,6 +25,9 @@ type Cluster[Op any] struct {
 	calls  []call[Op]
 	faults []faults.Entry // those without a length are in force
 	judged bool           // the checkers, and not the actions, decide the check
+
+	repeats   bool // its draws are those of a plan or a seed, and no check of rapid
+	hadFailed bool // the test had, before this check
 }
 
 const actionTick = sim.Time(time.Microsecond)
@@ -32,7 +35,7 @@ const actionTick = sim.Time(time.Microsecond)
 func newCluster[Op any](t *rapid.T, h *search, m StateMachine[Op]) *Cluster[Op] {
 	t.Helper()
 	seed := rapid.IntRange(1, 1<<16).Draw(t, "seed")
-	return &Cluster[Op]{t: t, search: h, machine: m, seed: uint64(seed), faults: []faults.Entry{}}
+	return &Cluster[Op]{t: t, search: h, machine: m, seed: uint64(seed), faults: []faults.Entry{}, hadFailed: h.root.Failed()}
 }
 
 // next is the instant of a new action, after all that World has shown.
@@ -202,29 +205,40 @@ func (c *Cluster[Op]) runSoFar(prepare func(w *sim.World, clients []*performer[O
 	}
 	cfg.Judge, cfg.Check, cfg.AtRest, cfg.Live, cfg.Audit = nil, nil, nil, nil, nil
 	plan.Params = nil
-	r, err := cfg.result(plan, func(w *sim.World) {
-		s, _ := decode[timetable[Op]](stored.Value)
-		prepare(w, c.machine.populate(w, s))
-		w.At(c.now+1, (*sim.World).Stop)
-	}, run.Options{})
+	var r *run.Result
+	exited := apart(func() {
+		r, err = cfg.result(plan, func(w *sim.World) {
+			s, _ := decode[timetable[Op]](stored.Value)
+			prepare(w, c.machine.populate(w, s))
+			w.At(c.now+1, (*sim.World).Stop)
+		}, run.Options{})
+	})
 	if err != nil {
 		c.misused("%v", err)
 	}
-	if r.Verdict().Broken() {
+	if exited || r.Verdict().Broken() || c.hasFailedTest() {
 		c.judge()
+		if exited || c.repeats || c.search.violated {
+			panic(enough{})
+		}
 	}
 	return r.World
+}
+
+// hasFailedTest reports whether this check has used the test's own t to fail.
+func (c *Cluster[Op]) hasFailedTest() bool {
+	return !c.repeats && !c.hadFailed && c.search.root.Failed()
 }
 
 // judge fails the check if the actions so far violate a property.
 func (c *Cluster[Op]) judge() {
 	c.t.Helper()
-	if c.t.Failed() {
+	if c.t.Failed() || c.repeats {
 		return
 	}
 	plan := c.plan()
 	c.judged = true
-	c.search.try(c.t, nameOf(plan), func() *failure { return c.search.run(c.t, plan) })
+	c.search.tryCase(c.t, nameOf(plan), func() *failure { return c.search.run(c.t, plan) })
 	c.judged = false
 }
 
@@ -238,13 +252,21 @@ func (c *Cluster[Op]) misused(format string, args ...any) {
 }
 
 // noteAssertion keeps the plan of a check that the actions have failed themselves. It must be deferred.
-func (c *Cluster[Op]) noteAssertion() {
+func (c *Cluster[Op]) noteAssertion(bits []uint64) {
 	signal := recover()
-	panicked := signal != nil && fmt.Sprintf("%T", signal) != "rapid.invalidData" // that is how rapid skips a check
-	if (c.t.Failed() || panicked) && !c.judged {
-		c.search.failing = &failure{plan: c.plan(), asserted: true}
+	switch {
+	case c.judged:
+	case c.t.Failed() || isFailure(signal):
+		c.search.failing = &failure{plan: c.plan(), bits: bits, text: "its actions had failed"}
+	case c.hasFailedTest():
+		fatalf(c.search.t, "simtest: an action has failed the test's own t; assert with the *rapid.T that it gets, so that the failure is shrunk and saved")
 	}
-	if signal != nil {
+	if signal != nil && signal != (enough{}) {
 		panic(signal)
 	}
+}
+
+// isFailure is false for the panics with which rapid skips a check, and a Cluster ends one.
+func isFailure(signal any) bool {
+	return signal != nil && signal != enough{} && fmt.Sprintf("%T", signal) != "rapid.invalidData"
 }

@@ -43,15 +43,15 @@ func (r *runner) debug(t testing.TB, plan faults.Plan) error {
 	if err := delve.Attached(); err != nil && guests.Linked {
 		return r.debugGuest(t, plan)
 	} else if err != nil {
-		fatalf(t, "simtest: SIM_BREAK=%d: %v", r.breakAt, err)
+		fatalf(t, "simtest: SIM_BREAK=%d: %v", r.order.breakAt, err)
 	}
-	stop := &sim.Breakpoint{Record: r.breakAt}
+	stop := &sim.Breakpoint{Record: r.order.breakAt}
 	result, err := r.candidate(t, plan, run.Options{Records: true, Break: stop})
 	if err != nil {
 		return err
 	}
 	if err := delve.Missed(stop, result.Trace); err != nil {
-		fatalf(t, "simtest: SIM_BREAK=%d: %v", r.breakAt, err)
+		fatalf(t, "simtest: SIM_BREAK=%d: %v", r.order.breakAt, err)
 	}
 	if o := outcomeOf(result, r.cfg.System == nil); o.Failed() {
 		errorf(t, "%v", o)
@@ -69,10 +69,10 @@ func (r *runner) debugGuest(t testing.TB, plan faults.Plan) error {
 	if err != nil {
 		return err
 	}
-	if err := delve.Guest(usual, r.breakAt, rerun, os.Stderr); err != nil && !usual.Guests.Any() {
-		fatalf(t, "simtest: SIM_BREAK=%d: %v", r.breakAt, err)
+	if err := delve.Guest(usual, r.order.breakAt, rerun, os.Stderr); err != nil && !usual.Guests.Any() {
+		fatalf(t, "simtest: SIM_BREAK=%d: %v", r.order.breakAt, err)
 	} else if err != nil {
-		fmt.Print(printable("simtest: SIM_BREAK=%d: %v\n", r.breakAt, err))
+		fmt.Print(printable("simtest: SIM_BREAK=%d: %v\n", r.order.breakAt, err))
 		child.Exit(2) // simctl takes 1 for the failure of the plan
 	}
 	if o := outcomeOf(usual, r.cfg.System == nil); o.Failed() {

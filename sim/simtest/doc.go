@@ -27,7 +27,7 @@
 // a liveness phase between the two. A run fails if:
 //
 //   - an invariant is violated; invariants are checked after every event
-//   - Config.Check or Config.Judge reports a violation, or a checker is inconclusive
+//   - Config.Check or Config.Judge reports a violation, or a checker is inconclusive; 1 run in 20 may exceed its budget
 //   - the code panics, or virtual time stops advancing
 //   - the test calls t.Error or t.Fatal, which it may also do inside a Proc
 //
@@ -47,7 +47,7 @@
 // One that passes stays as a regression test until you delete it.
 //
 // With Config.KeepGoing all seeds run, and one failure of each cause is reported. Failures whose causes are listed in
-// testdata/sim/<Test>/known.txt are counted, and do not fail [Run]. A failing test prints the lines for that file.
+// testdata/sim/<Test>/known.txt are counted, and do not fail the test. A failing test prints the lines for that file.
 //
 // simctl can also run, hunt and replay the system of a test: simctl hunt --test ./store.TestRegister.
 //
@@ -57,6 +57,7 @@
 //	SIM_SEEDS=1-500  run only these seeds (500 means 1-500), and no saved plans
 //	SIM_TIME=10m     run seeds for this long, from 1 or from the start of SIM_SEEDS
 //	SIM_CPU_TIME=10m the same in CPU time
+//	SIM_SHARD=2/4    of the seeds, run every 4th from seed 2 on
 //	SIM_PLAN=FILE    run only this plan, and print a transcript; fails if the same
 //	                 build recorded a different trace hash
 //	SIM_BREAK=126    with SIM_PLAN, in a debugger: stop before the step that begins

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"distsim/internal/checkpoints"
+	"distsim/internal/hunt"
 )
 
 // order is what one Run is to try: the environment, over what Config says.
@@ -19,6 +20,8 @@ type order struct {
 	keepOn   time.Duration // SIM_TIME: how long to try seeds; 0: until all are tried
 	cpuTime  time.Duration // SIM_CPU_TIME: the same in CPU time
 	shrink   time.Duration // SIM_SHRINK: how long to look for a smaller failure; 0: not at all
+
+	shard hunt.Shard // SIM_SHARD; from is its first seed
 
 	noFaults bool // SIM_NO_FAULTS: seed 1 or the chosen ones, without faults
 
@@ -87,8 +90,30 @@ func fromEnvironment(getenv func(string) string, seeds int) (order, error) {
 	if span == "" && keepOn+cpuTime != "" {
 		o.to = 1<<64 - 1 // new seeds for as long as there is time
 	}
+	if shard := getenv("SIM_SHARD"); err == nil && shard != "" && o.plan == "" {
+		err = o.keepToShard(shard)
+	}
 	return o, err
 }
+
+// keepToShard reads SIM_SHARD.
+func (o *order) keepToShard(text string) error {
+	if err := o.shard.Set(text); err != nil {
+		return fmt.Errorf("SIM_SHARD=%s: %w", text, err)
+	}
+	first := o.shard.First(o.from)
+	if first < o.from || first > o.to && o.chosen {
+		return fmt.Errorf("SIM_SHARD=%s has none of seeds %d-%d; name more seeds, or use fewer shards", text, o.from, o.to)
+	}
+	o.from = first
+	return nil
+}
+
+// isTimed reports whether the environment sets a limit of time.
+func (o order) isTimed() bool { return o.keepOn > 0 || o.cpuTime > 0 }
+
+// isNumbered reports whether it asks for seeds by their numbers, which neither rapid nor the fuzzer can give.
+func (o order) isNumbered() bool { return o.chosen || o.shard.IsValid() }
 
 // atMostOne refuses two variables that ask for different things.
 func atMostOne(pairs ...string) error {

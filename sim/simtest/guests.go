@@ -7,9 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"distsim/faults"
 	"distsim/internal/analysis"
-	"distsim/internal/guests/widen"
 	"distsim/internal/reruns"
 	"distsim/sim/run"
 )
@@ -31,7 +29,7 @@ func (r *runner) budgets(failed *run.Result, limit time.Duration) (shrink, later
 	switch {
 	case failed.Guests.Any():
 		return work(limit), work(limit / 3)
-	case r.cfg.Parallel && !r.ledger.keepGoing:
+	case r.cfg.Parallel && !r.hunt.KeepGoing:
 		limit /= parallelShare
 	}
 	return work(limit), work(limit)
@@ -55,32 +53,4 @@ func (r *runner) skipUnsupported(t testing.TB, err error) {
 		r.unsupported.Store(&err)
 		t.Skip(err)
 	}
-}
-
-// widerTries is how many seeds a saved plan gets with wider stalls.
-const widerTries = 8
-
-// passesWithWiderStalls follows a shrunk plan that has passed on another build. An edit within a function moves
-// the lines that the plan stalls, so it runs again with all lines of that function stalled.
-func (r *runner) passesWithWiderStalls(t testing.TB, saved faults.Plan, o *Outcome) bool {
-	t.Helper()
-	wider := widen.Plans(saved)
-	if len(wider) == 0 || stalledLines(saved) > widerTries || saved.Expect == nil || run.SameBuild(saved.Expect.Build, o.Result.Build) {
-		return true
-	}
-	for plan := wider[0]; plan.Seed-saved.Seed < widerTries && !t.Failed(); plan.Seed++ {
-		r.try(t, attempt{plan: plan, tell: func(o *Outcome) string {
-			return r.save(o, "the saved plan passes, but fails with all lines stalled of the functions in which it stalls one\n")
-		}})
-	}
-	return !t.Failed()
-}
-
-func stalledLines(p faults.Plan) (n int) {
-	for _, e := range p.Faults {
-		if f, ok := e.Fault.(faults.Stall); ok {
-			n += len(f.Lines)
-		}
-	}
-	return n
 }

@@ -19,8 +19,11 @@ type input struct {
 	param string
 	// bind returns the test for a stored value.
 	bind func(c resolved, text string) (resolved, func(w *sim.World), error)
-	// ofSeed is the value for a plan that has none, as in simctl hunt --test.
-	ofSeed func(seed uint64) (string, error)
+	// ofSeed completes a plan that has no value, such as a numbered seed.
+	ofSeed func(faults.Plan) (faults.Plan, error)
+
+	// act repeats the actions of a state machine with a seed and rapid's bits; nil for any other input.
+	act func(seed uint64, bits []uint64) acted
 }
 
 // The parameters of [CheckWith] and [CheckStateMachine].
@@ -29,15 +32,24 @@ const (
 	actionsParam = "actions"
 )
 
+// withInput is a plan with the input that the test needs.
+func (c resolved) withInput(plan faults.Plan) (faults.Plan, error) {
+	if c.input == nil {
+		return plan, nil
+	}
+	if _, ok := plan.Param(c.input.param); ok {
+		return plan, nil
+	}
+	return c.input.ofSeed(plan)
+}
+
 // bound is the test for the input of a plan, with that input.
 func (c resolved) bound(plan faults.Plan) (_ resolved, build func(w *sim.World), stored faults.Param, err error) {
 	in := c.input
-	text, ok := plan.Param(in.param)
-	if !ok {
-		if text, err = in.ofSeed(plan.Seed); err != nil {
-			return c, nil, stored, err
-		}
+	if plan, err = c.withInput(plan); err != nil {
+		return c, nil, stored, err
 	}
+	text, _ := plan.Param(in.param)
 	c.input = nil
 	if c, build, err = in.bind(c, text); err != nil {
 		err = fmt.Errorf("the plan's parameter %s does not fit this test: %w; correct it, or delete the plan", in.param, err)
@@ -47,6 +59,9 @@ func (c resolved) bound(plan faults.Plan) (_ resolved, build func(w *sim.World),
 
 // systemWithInput is resolved.system for a test that has an input.
 func (c resolved) systemWithInput(plan faults.Plan) (*run.System, []faults.Param, error) {
+	if _, ok := plan.Param(drawsParam); ok && c.input.act != nil {
+		return c.systemWithDraws(plan)
+	}
 	c, build, stored, err := c.bound(plan)
 	if err != nil {
 		return nil, nil, err

@@ -1,6 +1,7 @@
 package simtest
 
 import (
+	"cmp"
 	"flag"
 	"fmt"
 	"path"
@@ -10,94 +11,60 @@ import (
 	"text/tabwriter"
 	"time"
 
-	"distsim/faults"
 	"distsim/internal/cause"
 	"distsim/internal/hunt"
 	"distsim/internal/lazyregexp"
 )
 
-const (
-	causesReported = 5  // in full, by one run of a test
-	causesListed   = 20 // in its table
-)
+const causesListed = 20 // in the table of a test
 
 // announceCauses prints the new causes of a sweep that goes on as soon as they appear, for a user who ends it early.
-func (r *runner) announceCauses(t testing.TB) {
-	if !r.ledger.goesOn() {
+func (r *runner) announceCauses() {
+	all := r.hunt.Groups.All
+	for ; r.ledger.noted < min(len(all), causesListed); r.ledger.noted++ {
+		if g := all[r.ledger.noted]; !g.Reported && len(g.Seeds) > 0 && !r.hunt.Stopped() {
+			fmt.Print(printable("simtest: %s: seed %d fails (%s); going on\n", r.site.test, g.Seeds[0], g.Name))
+		}
+	}
+}
+
+// reportCause runs a plan again that was only counted, and reports it in full, if go test's timeout leaves time for that.
+func (r *runner) reportCause(t *testing.T, job hunt.Job) {
+	t.Helper()
+	if timeoutShare(t) < time.Since(r.began)/time.Duration(max(r.started.Load(), 1)) {
 		return
 	}
-	for i, g := range r.ledger.groups.BySeed() {
-		if !r.ledger.noted[g.Name] && !r.ledger.told(g) && len(g.Seeds) > 0 && i < causesListed {
-			r.ledger.noted[g.Name] = true
-			fmt.Print(printable("simtest: %s: seed %d fails (%s); going on\n", t.Name(), g.Seeds[0], g.Name))
-		}
+	name := fmt.Sprintf("cause-%d", job.Number)
+	if job.Cause == "" {
+		name = "undecided"
 	}
+	t.Run(name, func(t *testing.T) {
+		t.Helper()
+		if r.try(t, attempt{job: job, plan: job.Plan}) != nil {
+			errorf(t, "deterministic violated, seed %d\n  it failed (%s), but passes when it runs again; see docs/design.md#determinism", job.Plan.Seed, cmp.Or(job.Cause, name))
+		}
+	})
 }
 
-// reportCauses follows a sweep that has gone on. It runs the smallest failing seed of each new cause again, and
-// reports that in full. slowest is how long a seed may take.
-func (r *runner) reportCauses(t *testing.T, slowest time.Duration) {
-	t.Helper()
-	reported := 0
-	for i, g := range r.ledger.groups.BySeed() {
-		t.Fail()
-		if r.ledger.told(g) || len(g.Seeds) == 0 || reported == causesReported || timeoutShare(t) < slowest {
-			continue
-		}
-		reported++
-		t.Run(fmt.Sprintf("cause-%d", i+1), func(t *testing.T) {
-			t.Helper()
-			r.try(t, attempt{plan: faults.Plan{Version: faults.Version, Seed: g.Smallest.Seed}, again: true, cause: g.Name, tell: r.tellSeed(t)})
-			if !t.Failed() {
-				errorf(t, "deterministic violated, seed %d\n  it failed (%s), but passes when it runs again; see docs/design.md#determinism", g.Smallest.Seed, g.Name)
-			}
-		})
-	}
-}
+var causeSubtest = lazyregexp.New(`/\^?(cause-\d|undecided\$?$)`)
 
-var causeSubtest = lazyregexp.New(`/\^?cause-\d`)
-
-// selectsCause reports whether -run names a subtest of reportCauses, as tools do that rerun a failed test.
+// selectsCause reports whether -run names a subtest of reportCause, as tools do that rerun a failed test.
 func selectsCause() bool {
 	run := flag.Lookup("test.run")
 	return run != nil && causeSubtest.MatchString(run.Value.String())
 }
 
-// knownLines are those of a summary about the known causes, after so many seeds.
-func (l *ledger) knownLines(ran uint64) string {
-	var text strings.Builder
-	for _, line := range cause.Summary(l.known, ran) {
-		text.WriteString("  " + line + "\n")
-	}
-	return text.String()
-}
-
-// goesOn reports whether seeds run although something has failed.
-func (l *ledger) goesOn() bool { return l.keepGoing && !l.halted && len(l.groups.All) > 0 }
-
-// found is what a sweep has found so far, for its progress.
-func (l *ledger) found() string {
-	switch {
-	case len(l.groups.All) > 0:
-		return count(len(l.groups.All), "new cause")
-	case l.known.Seen():
-		return "only known failures"
-	}
-	return "no violations"
-}
-
 // advice ends the output of a test with new causes: their table, and what to do about them.
 func (r *runner) advice() string {
-	l := &r.ledger
-	groups := l.groups.BySeed()
+	groups := r.hunt.Groups.BySeed()
 	if len(groups) == 0 {
 		return ""
 	}
 	var paragraphs []string
 	switch accept := r.howToAccept(groups[:min(len(groups), causesListed)]); {
-	case l.keepGoing:
-		paragraphs = append(paragraphs, l.table(groups), accept)
-	case !l.halted:
+	case r.hunt.KeepGoing:
+		paragraphs = append(paragraphs, r.ledger.table(groups), accept)
+	case !r.hunt.Halted():
 		paragraphs = append(paragraphs, "To look for other failures too, set SIM_KEEP_GOING=1.\n"+accept)
 	}
 	return strings.Join(paragraphs, "\n")
@@ -142,16 +109,16 @@ func (r *runner) howToAccept(groups []*hunt.Group) (text string) {
 			plans[name] = filepath.ToSlash(plan)
 		}
 	}
-	for _, line := range r.ledger.known.HowToAccept(groups, r.site.fromRoot(r.ledger.file), plans) {
+	for _, line := range r.hunt.Known.HowToAccept(groups, r.site.fromRoot(r.site.knownFile()), plans) {
 		text += line + "\n"
 	}
 	return text
 }
 
 // knownNote is the line about the known causes of a run that is reported all the same.
-func (l *ledger) knownNote(o *Outcome) (text string) {
+func (r *runner) knownNote(o *Outcome) (text string) {
 	for _, name := range o.causes() {
-		if k := l.known.Find(name); k != nil && name.Narrow != "" {
+		if k := r.hunt.Known.Find(name); k != nil && name.Narrow != "" {
 			text += labelled("known", k.Name+" ("+k.Reason+")")
 		}
 	}

@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"distsim/checker"
-	"distsim/internal/hunt"
 	"distsim/internal/testlevel"
 	"distsim/sim"
 	"distsim/sim/history"
@@ -266,14 +265,5 @@ func TestBadSwitches(t *testing.T) {
 		if want := variable + "=please: want 1 or 0"; err == nil || err.Error() != want {
 			t.Errorf("got %v, want %s", err, want)
 		}
-	}
-}
-
-func TestReportsGetHalfOfTheTimeout(t *testing.T) {
-	timeout := midnight.Add(10 * time.Minute)
-	b := &budget{Budget: &hunt.Budget{Began: midnight, Deadline: timeout.Add(-time.Second)}}
-	b.spareTimeForReports(timeout)
-	if want := midnight.Add(5 * time.Minute); !b.Deadline.Equal(want) {
-		t.Errorf("the sweep ends at %v, want %v", b.Deadline, want)
 	}
 }

@@ -1,7 +1,6 @@
 package simtest
 
 import (
-	"cmp"
 	"slices"
 
 	"distsim/checker/story"
@@ -65,10 +64,10 @@ func nameCauses(r *run.Result) (names []matrix.Cause) {
 
 // control is how a test steers the batches of its fault matrix. A known cause must not keep the other cells from running.
 func (r *runner) control(a attempt) matrix.Control {
-	c := matrix.Control{GoesOn: r.ledger.keepGoing || len(r.ledger.known) > 0}
-	needsWholeSeeds := r.cfg.Parallel || r.ledger.keepGoing // the latter runs a failing seed again by its number
-	if a.swept && r.budget != nil && !needsWholeSeeds {
-		stop := func() bool { return r.budget.After(hunt.WorkTime(r.seen.Work), r.seen.awaitsDemand()) != hunt.GoesOn }
+	c := matrix.Control{GoesOn: r.hunt.KeepGoing || len(r.hunt.Known) > 0}
+	needsWholeSeeds := r.parallel || r.hunt.KeepGoing || r.hunt.Drawn // the latter two run a failing seed again by its number
+	if a.job.Kind == hunt.Seeds && r.hunt.Budget != nil && !needsWholeSeeds {
+		stop := r.hunt.Enough
 		c.Stop = &stop
 	}
 	return c
@@ -81,15 +80,14 @@ func (r *runner) chooseFailure(first *Outcome, tr *trial, a attempt) *Outcome {
 	for _, further := range first.Result.Further {
 		all = append(all, outcomeOf(further, tr.own).recorded(tr))
 	}
-	wanted := func(name cause.Names) bool {
-		r.ledger.mu.Lock()
-		defer r.ledger.mu.Unlock()
-		return name.Narrow != "" && r.ledger.known.Find(name) == nil && cmp.Or(a.cause, name.Narrow) == name.Narrow
+	wanted := func(o *Outcome) bool {
+		names := hunt.NarrowNames(r.hunt.Fresh(o.symptoms()))
+		return len(names) > 0 && (a.job.Cause == "" || slices.Contains(names, a.job.Cause))
 	}
-	chosen := max(slices.IndexFunc(all, func(o *Outcome) bool { return slices.ContainsFunc(o.causes(), wanted) }), 0)
+	chosen := max(slices.IndexFunc(all, wanted), 0)
 	for i, o := range all {
-		if i != chosen && (r.ledger.keepGoing || i < chosen) {
-			r.ledger.enter(o, a)
+		if i != chosen && a.job.Kind == hunt.Seeds && (r.hunt.KeepGoing || i < chosen) {
+			r.enter(o, a, true)
 		}
 	}
 	return all[chosen]

@@ -1,9 +1,11 @@
 package simtest
 
 import (
+	"fmt"
 	"testing"
 
 	"distsim/faults"
+	"distsim/internal/hunt"
 	"distsim/internal/shrunk"
 	"distsim/sim/input/escape"
 	"distsim/sim/input/limited"
@@ -63,4 +65,25 @@ func (r *runner) excused(t testing.TB, file string, small faults.Plan) bool {
 		say(t, "simtest: "+escape.Line(file)+" is ignored: "+failed.Findings[0].head()+", but outside what the test runs; delete the plan\n"+indented("  ", doubt))
 	}
 	return doubt != ""
+}
+
+// passesNearby follows a saved plan that has passed, and fails the test if a variant of it does not.
+func (r *runner) passesNearby(t testing.TB, file string, saved faults.Plan, o *Outcome) bool {
+	t.Helper()
+	name, original := r.original(t, file, saved)
+	v := hunt.Nearby{Saved: saved, Passed: o.Result, Original: original}.Find(func(plan faults.Plan) (result *run.Result) {
+		apart(func() { result, _ = r.candidate(t, plan, run.Options{}) })
+		return result
+	})
+	if v == nil {
+		return true
+	}
+	notes := fmt.Sprintf("%s passes, but %s\n", escape.Line(file), v.How)
+	r.try(t, attempt{job: hunt.Job{Kind: hunt.Saved}, plan: v.Plan, tell: func(o *Outcome) string {
+		if v.IsOriginal {
+			return o.footer(r.filesOf(o, name), notes)
+		}
+		return r.save(o, notes)
+	}})
+	return false
 }

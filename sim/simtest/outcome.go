@@ -35,12 +35,13 @@ type Outcome struct {
 	modified string        // what a rerun with FreezeCheck found
 	small    *small        // nil: the run was neither shrunk nor explained
 
+	asserted bool // it has called t.Error or t.Fatal, and each further run would do so again
 	troubled bool // the rerun has met an error of the real machine, or has failed the test
 
 	audience advice.Audience // of its report
 
 	withoutRecords bool     // its report leaves out the last records of the trace
-	fresh          []string // the names of its causes that are not known; see ledger.sort
+	fresh          []string // the names of its causes that are not known; see runner.enter
 	file           string   // of its plan, once it has been reported
 }
 

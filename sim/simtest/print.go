@@ -2,6 +2,8 @@ package simtest
 
 import (
 	"fmt"
+	"strings"
+	"testing"
 
 	"distsim/sim/input/escape"
 )
@@ -31,3 +33,13 @@ func fatalf(t T, format string, args ...any) {
 }
 
 func printable(format string, args ...any) string { return escape.Text(fmt.Sprintf(format, args...)) }
+
+// say prints what people want to know of a test that passes, too: t.Log needs -v for that.
+func say(t testing.TB, text string) {
+	t.Helper()
+	if testing.Verbose() || t.Failed() {
+		logf(t, "%s", strings.TrimSuffix(text, "\n"))
+		return
+	}
+	fmt.Print(printable("%s", text))
+}

@@ -131,7 +131,7 @@ func lateRead(perform func(*sim.Proc, ask)) func(t *testing.T) {
 func TestStateMachineLosesNothing(t *testing.T) {
 	newModule(t).fails(t, "slow machine", "SIM_SHRINK=0", "stale read")
 	newModule(t).fails(t, "stuck machine", "SIM_SHRINK=0", "a client is still waiting at 1h")
-	newModule(t).fails(t, "panicking machine", "", "three is too many", "loseTemper", "assertions/seed-1.yaml")
+	newModule(t).fails(t, "panicking machine", "", "three is too many", "loseTemper", "TestInChild/seed-1.yaml")
 }
 
 func TestInputsShrinkWithinTheFaultModel(t *testing.T) {
@@ -200,15 +200,6 @@ func TestStateMachineFailureReplays(t *testing.T) {
 	file, _ := m.replayed(t, found)
 	m.fails(t, "forgetful machine", "SIM_PLAN="+file, "exact replay")
 	m.passes(t, "durable machine", "RAPID_SEED=1 RAPID_CHECKS=10", "passes now", "PASS, no violations in")
-}
-
-func TestStateMachineAssertionKeepsItsRun(t *testing.T) {
-	m := newModule(t)
-	found := m.fails(t, "asserting machine", "RAPID_SEED=1", "read 0, want 1", "repeats their run, but not the assertion")
-	file, _ := m.replayed(t, found)
-	m.fails(t, "forgetful machine", "SIM_PLAN="+file, "stale read")
-	m.passes(t, "asserting machine", "SIM_PLAN="+file, "only go test without SIM_PLAN evaluates")
-	m.fails(t, "asserting machine", "RAPID_CHECKS=0", "read 0, want 1") // by rapid's fail file
 }
 
 // No action changes what an earlier one has seen, and each does what it says.

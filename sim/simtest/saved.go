@@ -2,11 +2,8 @@ package simtest
 
 import (
 	"bytes"
-	"errors"
 	"fmt"
-	"io/fs"
 	"os"
-	"path"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -15,7 +12,7 @@ import (
 	"distsim/faults/planfile"
 	"distsim/internal/cause"
 	"distsim/internal/guests"
-	"distsim/internal/shrunk"
+	"distsim/internal/hunt"
 	"distsim/sim"
 	"distsim/sim/history/ops"
 	"distsim/sim/input/escape"
@@ -23,40 +20,17 @@ import (
 	"distsim/sim/run"
 )
 
-// saved runs the plans of earlier failures, in the order of their names, and
-// reports whether all pass now.
-func (r *runner) saved(t *testing.T) (ok bool) {
+// savedPlan runs the plan of an earlier failure as a subtest.
+func (r *runner) savedPlan(t *testing.T, file string) {
 	t.Helper()
-	folder := r.site.folder()
-	entries, err := os.ReadDir(filepath.FromSlash(folder))
-	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		fatalf(t, "simtest: cannot list the saved plans: %v", err)
+	ok := t.Run(filepath.Base(file), func(t *testing.T) {
+		t.Helper()
+		r.rerun(t, file, false)
+	})
+	if !ok && len(r.hunt.Groups.All) == 0 { // it could not run
+		r.hunt.Halt()
 	}
-	var files []string
-	for _, e := range entries {
-		if !e.IsDir() && isPlanName(e.Name()) {
-			files = append(files, path.Join(folder, e.Name()))
-		}
-	}
-	ok = true
-	told := map[string]bool{} // plans whose small ones fail, which come before them
-	for _, file := range append(files, r.ledger.otherPlans(folder)...) {
-		if told[file] {
-			continue
-		}
-		holds := t.Run(filepath.Base(file), func(t *testing.T) {
-			t.Helper()
-			r.rerun(t, file, false)
-		})
-		if m := shrunk.Name.FindStringSubmatch(file); m != nil && !holds {
-			told[m[1]+".yaml"] = true
-		}
-		ok = ok && holds
-	}
-	return ok
 }
-
-func isPlanName(name string) bool { return !strings.HasPrefix(name, ".") && path.Ext(name) == ".yaml" }
 
 // replay runs the plan that SIM_PLAN names.
 func (r *runner) replay(t *testing.T, file string) {
@@ -79,7 +53,7 @@ func (r *runner) rerun(t testing.TB, file string, whole bool) {
 	if err != nil {
 		fatalf(t, "simtest: %v", err)
 	}
-	if r.breakAt != 0 {
+	if r.order.breakAt != 0 {
 		if err := r.debug(t, plan); err != nil {
 			fatalf(t, "simtest: %v", inFile(file, data, err))
 		}
@@ -88,43 +62,42 @@ func (r *runner) rerun(t testing.TB, file string, whole bool) {
 	if !whole && r.excused(t, file, plan) {
 		return
 	}
-	tr := r.try(t, attempt{plan: plan, file: file, whole: whole,
+	job, budget := hunt.Job{Kind: hunt.Saved, File: file}, r.order.shrink
+	if whole {
+		job.Kind, budget = hunt.Rerun, 0
+	}
+	o := r.try(t, attempt{job: job, plan: plan, whole: whole,
 		tell: func(o *Outcome) string {
 			doubt := ""
-			if !t.Failed() {
+			if !o.asserted {
 				doubt = r.doubt(t, file, plan, o.Findings[0].Property)
 			}
-			switch {
-			case t.Failed(): // by itself, and each further run would say so again
-			case whole:
-				r.analyze(t, o, file, 0)
-			default:
-				r.analyze(t, o, file, r.shrink)
+			if !t.Failed() {
+				r.analyze(t, o, file, budget)
 			}
 			_, compared := o.compare(plan.Expect)
 			return o.footer(r.filesOf(o, file), o.idle()+compared+doubt)
 		},
 		blame: func(err error) error { return inFile(file, data, err) },
 	})
-	if t.Failed() || t.Skipped() || tr.known {
+	if o == nil {
 		return
 	}
-	o := tr.outcome()
 	same, compared := o.compare(plan.Expect)
 	if whole && !same {
 		errorf(t, "simtest: %s\n%s", escape.Line(file), indented("  ", compared+o.idle()))
 		return
 	}
-	if !r.passesWithWiderStalls(t, plan, o) || !r.passesNearby(t, file, plan, o) {
+	if !r.passesNearby(t, file, plan, o) {
 		return
 	}
-	r.ledger.ranPlan(file, plan, nil)
 	verdict := "passes now; keep it as a regression test, or delete it"
-	if r.cfg.input != nil && filepath.Base(filepath.Dir(file)) == assertionsFolder {
-		verdict = "violates no property; only go test without SIM_PLAN evaluates the assertions of the actions"
+	unasserted := r.unasserted(file, plan)
+	if unasserted != "" {
+		verdict = "violates no property, but " + unasserted
 	}
 	text := fmt.Sprintf("simtest: %s %s\n%s%s", escape.Line(file), verdict, o.report(whole), indented("  ", o.idle()+compared))
-	if whole {
+	if whole || unasserted != "" {
 		say(t, text)
 	} else {
 		logf(t, "%s", text)

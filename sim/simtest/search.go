@@ -6,27 +6,30 @@ import (
 	"testing"
 	"time"
 
+	"pgregory.net/rapid"
+
 	"distsim/faults"
+	"distsim/internal/cause"
+	"distsim/internal/hunt"
 	"distsim/sim"
 	"distsim/sim/run"
 	"distsim/sim/run/reduce"
 	"distsim/sim/run/triage"
-
-	"pgregory.net/rapid"
 )
 
 // search is the state of a test whose cases rapid generates.
 type search struct {
 	*runner
-	order order
-	world func(w *sim.World)
+	t testing.TB // the subtest that makes the runs
 
 	// From the first failure on, rapid shrinks.
 	broken  string              // what failed first, which shrinking holds on to
 	outside bool                // its plan was outside the fault model
 	failing *failure            // the latest case that broke it, which at the end is the smallest
 	known   map[string]*failure // by the name of the case, as rapid asks again; nil: it passed
-	hung    *failure            // its code goes on in the background, so there are no further runs
+	final   *failure            // it cannot be repeated, as it hangs or has failed the test, so there are no further runs
+
+	violated bool // the latest run has a violation, if only a known one
 }
 
 // failure is a case that has failed.
@@ -35,20 +38,16 @@ type failure struct {
 	plan      faults.Plan // that failed
 	generated bool        // the plan leaves its faults to its seed
 	text      string
-	outcome   *Outcome // only of a hang, which cannot be repeated
-	asserted  bool     // the run has passed, and an assertion of the test's own has not
+	outcome   *Outcome // only of a final one
+	bits      []uint64 // from which rapid has drawn it; only if the actions of a state machine have failed an assertion
 }
 
 // newSearch must be called on the test's own goroutine.
 func newSearch(t testing.TB, cfg Config, build func(w *sim.World)) *search {
 	t.Helper()
-	o, err := environment(1)
-	if err = firstError(err, cfg.check()); err != nil {
-		fatalf(t, "simtest: %v", err)
-	}
 	r := newRunner(t, cfg, func(_ testing.TB, w *sim.World) { add(build, w) })
-	r.shrink, r.breakAt = shrinkBudget(o), o.breakAt
-	return &search{runner: r, order: o, world: r.builder(t), known: map[string]*failure{}}
+	r.order.shrink, r.sample = shrinkBudget(r.order), true
+	return &search{runner: r, t: t, known: map[string]*failure{}}
 }
 
 // add lets build, if there is one, add to a world.
@@ -58,14 +57,14 @@ func add(build func(w *sim.World), w *sim.World) {
 	}
 }
 
-// try fails t if find returns a failure. It asks once for each name.
-func (h *search) try(t *rapid.T, name string, find func() *failure) {
+// tryCase fails t if find returns a failure. It asks once for each name.
+func (h *search) tryCase(t *rapid.T, name string, find func() *failure) {
 	t.Helper()
 	f, known := h.known[name]
 	switch {
 	case known:
-	case h.hung != nil:
-		t.Skip(notAfterHang)
+	case h.final != nil:
+		t.Skip(h.whyNotRun())
 	default:
 		f = find()
 	}
@@ -79,107 +78,121 @@ func (h *search) try(t *rapid.T, name string, find func() *failure) {
 	}
 }
 
-const notAfterHang = "not run, because another plan hangs"
+func (h *search) whyNotRun() string {
+	if h.final.outcome.hangsForGood() {
+		return "not run, because another plan hangs"
+	}
+	return "not run, because another plan has ended the test"
+}
 
-// run returns the failure of a plan, or nil. After the first, only the same property counts.
+// run returns the failure of a plan, or nil. Until the first one, plans count as the seeds of the hunt.
 func (h *search) run(t T, plan faults.Plan) *failure {
 	t.Helper()
-	if h.hung != nil {
-		return nil
-	}
-	tr, err := h.execute(plan)
+	h.violated = false
 	switch {
-	case err != nil && h.broken != "": // shrinking has made a plan that does not fit
+	case h.final != nil:
 		return nil
-	case err != nil:
+	case h.broken != "" || h.failing != nil:
+		return h.runSmaller(plan)
+	}
+	h.started.Add(1)
+	h.latest = plan
+	o, standing, err := h.judge(h.t, attempt{job: hunt.Job{Kind: hunt.Seeds}, plan: plan})
+	if err != nil {
 		fatalf(t, "simtest: %v", err)
 	}
-	o := tr.outcome()
-	if h.broken == "" {
-		h.seen.enter(o)
-		h.latest = plan
-	}
-	if !o.Failed() {
+	h.violated = standing != hunt.IsPassed && standing != hunt.IsUndecided
+	if standing != hunt.IsReported {
 		return nil
 	}
+	h.broken, h.outside = o.Findings[0].kind(), o.Result.OutsideModel != nil
+	return h.failureOf(plan, o)
+}
+
+func (h *search) failureOf(plan faults.Plan, o *Outcome) *failure {
 	f := &failure{plan: plan, generated: plan.Faults == nil, text: fmt.Sprintf("seed %d: %s", plan.Seed, o.Findings[0].head())}
-	if o.hangsForGood() {
-		f.outcome = o.recorded(tr)
-		h.hung = f
+	if o.endsSweep() || o.troubled {
+		f.outcome, h.final = o, f
 	}
-	if h.broken == "" {
-		h.broken = o.Findings[0].kind()
-		h.outside = o.Result.OutsideModel != nil
-	}
-	if o.Result.OutsideModel != nil && !h.outside { // correct code may fail there too
+	return f
+}
+
+// runSmaller is run while rapid shrinks. Only the property of the first failure counts, with a cause that is not known.
+func (h *search) runSmaller(plan faults.Plan) *failure {
+	tr, err := h.execute(h.t, attempt{plan: plan}, run.Options{})
+	if err != nil { // shrinking has made a plan that does not fit
 		return nil
 	}
-	if !slices.ContainsFunc(o.Findings, func(x Finding) bool { return x.kind() == h.broken }) {
+	o := tr.outcome()
+	if o == nil || !o.Failed() {
+		return nil
+	}
+	h.violated = true
+	if o.hangsForGood() {
+		o = o.recorded(tr)
+	}
+	f := h.failureOf(plan, o)
+	outside := o.Result.OutsideModel != nil && !h.outside // correct code may fail there too
+	if _, same := h.symptomIn(o); outside || !same {
 		return nil
 	}
 	return f
 }
 
+// symptomIn returns the symptom of a run that rapid is shrinking.
+func (h *search) symptomIn(o *Outcome) (_ hunt.Symptom, found bool) {
+	for _, s := range h.hunt.Fresh(o.symptoms()) {
+		if slices.ContainsFunc(o.Findings, func(f Finding) bool { return f.Property == s.Property && f.kind() == h.broken }) {
+			return s, true
+		}
+	}
+	return hunt.Symptom{}, false
+}
+
 // kind is the property with its verdict.
 func (f Finding) kind() string { return f.Property + " " + f.Verdict.String() }
-
-func (h *search) execute(plan faults.Plan) (*trial, error) {
-	tr, err := h.cfg.trial(plan, h.world, run.Options{})
-	if err == nil {
-		err = tr.Run()
-	}
-	return tr, err
-}
 
 // reduced is a failure with a short list of explicit faults, as far as a budget and a limit of wall time allow.
 func (h *search) reduced(t testing.TB, f *failure, budget, limit time.Duration) *failure {
 	if f.outcome != nil || budget == 0 {
 		return f
 	}
-	tr, err := h.execute(f.plan)
-	if err != nil {
-		return f
-	}
-	o := tr.outcome()
-	i := slices.IndexFunc(o.Findings, func(x Finding) bool { return x.kind() == h.broken })
-	if i < 0 {
-		return f
-	}
-	end := time.Now().Add(limit)
-	options := reduce.Options{Budget: work(budget), Stop: func() bool { return time.Now().After(end) }}
-	small, err := triage.Run(h.subject(t), o.Result, triage.Options{Property: o.Findings[i].Property, Search: options})
-	if err != nil {
-		return f
-	}
-	return &failure{plan: small.Search.Plan, text: f.text}
+	apart(func() {
+		failed, err := h.candidate(t, f.plan, run.Options{})
+		if err != nil {
+			return
+		}
+		s, found := h.symptomIn(outcomeOf(failed, h.cfg.System == nil))
+		if !found {
+			return
+		}
+		end := time.Now().Add(limit)
+		search := reduce.Options{Budget: work(budget), Stop: func() bool { return time.Now().After(end) }}
+		subject := h.subject(t)
+		if h.hunt.MustKeep() {
+			subject, failed = cause.Only(subject, failed, s.Property, s.Narrow)
+		}
+		if small, err := triage.Run(subject, failed, triage.Options{Property: s.Property, Search: search}); err == nil {
+			f = &failure{plan: small.Search.Plan, text: f.text}
+		}
+	})
+	return f
 }
 
-// recorded runs a failure once more, with its records, and returns a note on it.
-func (h *search) recorded(t T, f *failure) (o *Outcome, note string) {
+// reportFailure runs a failure once more, with its records, and fails t. tell saves it, and returns the footer with a note.
+func (h *search) reportFailure(t *testing.T, f *failure, tell func(o *Outcome, note string) string) {
 	t.Helper()
+	a, note := attempt{job: hunt.Job{Kind: hunt.Rerun}, plan: f.plan}, ""
+	a.tell = func(o *Outcome) string { return tell(o, note) }
+	if f.bits != nil {
+		a.plan = withDraws(f.plan, h.cfg.input.forAnySteps(f.plan.Seed, f.bits))
+	}
+	if f.outcome != nil && f.outcome.hangsForGood() {
+		note = fmt.Sprintf("not shrunk, because each run would hang: %#v\n", f.plan)
+	}
 	if f.outcome != nil {
-		return f.outcome, fmt.Sprintf("not shrunk, because each run would hang: %#v\n", f.plan)
+		h.report(t, f.outcome, a)
+	} else if passed := h.try(t, a); passed != nil {
+		h.report(t, passed.unsteady("it passed, after "+f.text), a)
 	}
-	tr, err := h.execute(f.plan)
-	if err != nil {
-		fatalf(t, "simtest: %v", err)
-	}
-	o = tr.outcome()
-	if !o.Failed() {
-		return o.unsteady("it passed, after " + f.text), ""
-	}
-	return o.recorded(tr), ""
-}
-
-// report fails t with what the smallest failure shows.
-func (h *search) report(t *testing.T) {
-	t.Helper()
-	if h.failing.asserted {
-		h.reportAssertion(t)
-		return
-	}
-	outcome, note := h.recorded(t, h.failing)
-	outcome.again = h.repeater(t)
-	told := h.withSmall(t, outcome, note)
-	errorf(t, "%s%s", outcome.Report(), told)
 }

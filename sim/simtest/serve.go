@@ -7,7 +7,6 @@ import (
 
 	"distsim/checker"
 	"distsim/faults"
-	"distsim/sim"
 	"distsim/sim/run"
 	"distsim/sim/run/reduce"
 	"distsim/sim/run/remote"
@@ -33,24 +32,34 @@ func (r *runner) served(t testing.TB) bool {
 	return true
 }
 
-// answer runs a plan for simctl, as a subtest, which may end itself in the middle: the result is
-// there all the same.
-func (r *runner) answer(t testing.TB, plan faults.Plan, opt run.Options) (result *run.Result, err error) {
+// answer runs a plan for simctl. If the test fails meanwhile, that may be due to another run, so the plan runs again alone.
+func (r *runner) answer(t testing.TB, plan faults.Plan, opt run.Options) (*run.Result, error) {
+	if r.cfg.Parallel {
+		r.serving.RLock()
+		result, err := r.answerOnce(t, attempt{plan: plan, parallel: true}, opt)
+		failed := t.Failed()
+		r.serving.RUnlock()
+		if !failed {
+			return result, err
+		}
+	}
+	r.serving.Lock()
+	defer r.serving.Unlock()
+	defer forgetFailure(t)
+	return r.answerOnce(t, attempt{plan: plan}, opt)
+}
+
+// answerOnce makes the run in a subtest, which may end itself in the middle: the result is there all the same.
+func (r *runner) answerOnce(t testing.TB, a attempt, opt run.Options) (result *run.Result, err error) {
 	once := func(t testing.TB) {
 		var tr *trial
-		if tr, err = r.cfg.trial(plan, func(w *sim.World) { r.build(t, w) }, opt); err != nil {
+		if tr, err = r.execute(t, a, opt); tr == nil {
 			return
 		}
-		defer func() {
-			switch {
-			case t.Failed():
-				tr.Find(failedItself(r.site.test, showsMessages))
-			case t.Skipped():
-				tr.Find(checker.Result{Property: "test", Verdict: checker.Unknown, Detail: r.site.test + " was skipped, so nothing was checked"})
-			}
-			result = tr.shown()
-		}()
-		err = tr.Run()
+		if r.skipped(t) && !tr.asserted {
+			tr.Find(checker.Result{Property: testProperty, Verdict: checker.Unknown, Detail: r.site.test + " was skipped, so nothing was checked"})
+		}
+		result = tr.shown()
 	}
 	if test, ok := t.(*testing.T); ok {
 		test.Run("run", func(t *testing.T) { once(t) })
@@ -58,16 +67,9 @@ func (r *runner) answer(t testing.TB, plan faults.Plan, opt run.Options) (result
 		once(t) // a fuzz target has no subtests before it fuzzes
 	}
 	if result == nil && err == nil {
-		err = fmt.Errorf("%s stopped while building the world for seed %d; %s", t.Name(), plan.Seed, showsMessages)
+		err = fmt.Errorf("%s stopped while building the world for seed %d; %s", t.Name(), a.plan.Seed, showsMessages)
 	}
 	return result, err
 }
 
-const testProperty = "test"
-
 const showsMessages = "run go test with SIM_SEED or SIM_PLAN to see its messages"
-
-// failedItself is the verdict on a test that has called t.Error or t.Fatal.
-func failedItself(test, where string) checker.Result {
-	return checker.Result{Property: testProperty, Verdict: checker.Violated, Detail: test + " called t.Error or t.Fatal; " + where}
-}

@@ -98,6 +98,8 @@ func (s *sightings) fail(t testing.TB, sweep *hunt.Sweep, seeds string) {
 			for _, d := range s.coverage.Missing() {
 				errorf(t, "simtest: %v", d)
 			}
+		case hunt.Undecided:
+			errorf(t, "simtest: inconclusive: %s", sweep.Undecided.Describe(sweep.Ran))
 		case hunt.EndedEarly:
 			errorf(t, "simtest: inconclusive: %s", hunt.WhyEndedEarly)
 		case hunt.Vacuous:
@@ -187,4 +189,9 @@ func effective(all []faults.Tally) (out []faults.Tally) {
 		}
 	}
 	return out
+}
+
+// awaitsDemand reports whether some coverage that the test requires of all its seeds has not been reached.
+func (s *sightings) awaitsDemand() bool {
+	return slices.ContainsFunc(s.coverage.Open(), func(d run.Demanded) bool { return d.Enough == standardSeeds })
 }

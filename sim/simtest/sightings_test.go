@@ -3,15 +3,16 @@ package simtest
 import (
 	"testing"
 
+	"distsim/internal/hunt"
 	"distsim/sim"
 )
 
 // What a saved plan has shown does not count for the seeds after it.
 func TestSweepCountsItsOwnViolations(t *testing.T) {
 	r := newRunner(t, calm(), func(_ testing.TB, w *sim.World) { serve(durable)(t, w) })
-	r.seen.declared, r.seen.seen = []string{"linearizable"}, []string{"linearizable"}
-	r.sweep(t, order{from: 1, to: 2})
-	if len(r.seen.seen) > 0 {
-		t.Errorf("two seeds that hold have shown %v", r.seen.seen)
+	r.try(t, attempt{job: hunt.Job{Kind: hunt.Saved}, plan: seedPlan(1)})
+	r.try(t, attempt{job: hunt.Job{Kind: hunt.Seeds}, plan: seedPlan(1)})
+	if runs := r.seen.coverage.Runs; runs != 1 {
+		t.Errorf("a saved plan and a seed count as %d runs, want 1", runs)
 	}
 }

@@ -117,7 +117,7 @@ func (r *runner) withSmall(t testing.TB, o *Outcome, notes string) string {
 	hadFailed := t.Failed()
 	saved := r.keep(o)
 	if hadFailed || !t.Failed() { // a test that fails itself in the run for the HTML report would do so again
-		r.analyze(t, o, saved.plan, r.shrink)
+		r.analyze(t, o, saved.plan, r.order.shrink)
 	}
 	if o.small != nil && !o.small.shrunk { // the explanation may point at another step
 		saved = r.filesOf(o, saved.plan)
@@ -128,7 +128,7 @@ func (r *runner) withSmall(t testing.TB, o *Outcome, notes string) string {
 // analyze looks for modified messages in a failed run, shrinks it and explains it. The shrunk plan
 // is kept beside the run's own, which is in a file.
 func (r *runner) analyze(t testing.TB, o *Outcome, file string, budget time.Duration) {
-	if f := o.Findings[0]; !f.Verdict.Broken() || f.Property == run.DeterministicProperty {
+	if f := o.Findings[0]; !f.Verdict.Broken() || f.Property == run.DeterministicProperty || f.Property == testProperty || o.asserted {
 		return
 	}
 	apart(func() {
@@ -137,16 +137,6 @@ func (r *runner) analyze(t testing.TB, o *Outcome, file string, budget time.Dura
 			o.small = r.small(t, o, file, budget)
 		}
 	})
-}
-
-// apart calls f in a goroutine of its own, which the test may end by t.Fatal, and waits for it.
-func apart(f func()) {
-	done := make(chan struct{})
-	go func() {
-		defer close(done)
-		f()
-	}()
-	<-done
 }
 
 // small shrinks and explains a failed run; nil if it cannot. A plan that is the result of shrinking is
@@ -198,7 +188,7 @@ func (r *runner) steps(t testing.TB, o *Outcome, budget time.Duration, isShrunk 
 		LaterStopped:  tooLong,
 		Shrunk:        isShrunk,
 		OnlyIfSmaller: true,
-		Cause:         r.ledger.mustKeep(o),
+		Cause:         r.mustKeep(o),
 		Paced:         func(p analysis.Pace) { announce(t, p, shrink, later, len(o.Plan.Faults), !isShrunk) },
 		AroundSearch: func(shrink analysis.Search) (*triage.Failure, error) {
 			small, err := shrink(search)

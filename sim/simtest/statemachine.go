@@ -2,18 +2,12 @@ package simtest
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
-	"os"
-	"path"
 	"testing"
 	"time"
 
 	"distsim/faults"
-	"distsim/faults/planfile"
 	"distsim/sim"
-	"distsim/sim/run"
-	"distsim/sim/run/page"
 
 	"pgregory.net/rapid"
 )
@@ -36,8 +30,9 @@ type StateMachine[Op any] struct {
 // Clients that need more than Config.Quiet, by default an hour, fail it, unless Config.AllowWaiting is set. Config.Adapt
 // sees only the timers of idle servers. Without any, messages take 1 to 5ms, so set Config.Net for shorter timeouts.
 //
-// rapid shrinks the actions of a failure, and they are saved as a plan that replays without rapid. If t.Fatal has failed
-// the check, the plan repeats the run but not that assertion, so prefer Config.Judge and invariants.
+// rapid shrinks the actions of a failure, and they are saved as a plan. If they have failed an assertion, the plan also has
+// rapid's draws, and its replay calls actions with those. That holds only until you change what the actions draw; the test
+// then says so. A violation of Config.Judge or of an invariant replays without rapid, and gets an explanation.
 func CheckStateMachine[Op any](t *testing.T, cfg Config, m StateMachine[Op], actions func(t *rapid.T, c *Cluster[Op])) {
 	t.Helper()
 	switch {
@@ -48,11 +43,17 @@ func CheckStateMachine[Op any](t *testing.T, cfg Config, m StateMachine[Op], act
 	}
 	cfg.Faults = faults.Model{}
 	h := newSearch(t, cfg, nil)
+	if h.order.noFaults {
+		say(t, fmt.Sprintf("simtest: %s: SIM_NO_FAULTS does not apply to a state machine, whose actions are all its faults\n", t.Name()))
+		h.order.noFaults = false
+	}
 	h.cfg.input = m.input()
+	h.cfg.input.act = func(seed uint64, bits []uint64) acted { return m.act(t, h, seed, bits, actions) }
 	h.check(t, func(t *rapid.T) {
 		t.Helper()
+		bits := bitsLeft(t)
 		c := newCluster(t, h, m)
-		defer c.noteAssertion()
+		defer c.noteAssertion(bits)
 		actions(t, c)
 		c.judge()
 	})
@@ -92,9 +93,7 @@ func (s timetable[Op]) check(clients int) error {
 
 func (m StateMachine[Op]) input() *input {
 	in := &input{param: actionsParam}
-	in.ofSeed = func(uint64) (string, error) {
-		return "", errors.New("only rapid generates the actions of a state machine; run go test, and use a plan that it saves")
-	}
+	in.ofSeed = in.actionsOfSeed
 	in.bind = func(c resolved, text string) (resolved, func(w *sim.World), error) {
 		s, err := decode[timetable[Op]](text)
 		if err = firstError(err, s.check(m.Clients)); err != nil {
@@ -201,35 +200,4 @@ func (c *performer[Op]) wake() {
 		c.idle.Arm(nextAction{}, 0)
 	}
 	c.idle = nil
-}
-
-// assertionsFolder is in that of a test's saved plans.
-const assertionsFolder = "assertions"
-
-// reportAssertion saves the run in which an assertion of the actions has failed. That plan passes, so it is kept apart
-// from those that run first.
-func (h *search) reportAssertion(t *testing.T) {
-	t.Helper()
-	r, err := h.candidate(t, h.failing.plan, run.Options{Records: true})
-	if err != nil {
-		return // rapid has reported it
-	}
-	o := outcomeOf(r, true)
-	if o.Failed() {
-		h.failing.asserted = false
-		h.report(t)
-		return
-	}
-	plan := h.planOf(o)
-	folder := path.Join(h.site.folder(), assertionsFolder)
-	file := free(fmt.Sprintf("%s/seed-%d", folder, plan.Seed), plan)
-	if err = os.MkdirAll(folder, 0o755); err == nil {
-		err = planfile.Write(file, plan)
-	}
-	if err != nil {
-		fatalf(t, "%s", unsaved(plan, err).lines())
-	}
-	saved := h.withReport(file, page.Run{Title: h.site.test, Result: r, Again: h.repeater(t)})
-	errorf(t, "The actions failed an assertion or panicked (see above). This plan repeats their run, but not the assertion:\n\n%s%s",
-		saved.lines(), labelled("step", simctl+" replay -i "+h.site.fromRoot(file)))
 }

@@ -41,12 +41,13 @@ type Weakened struct {
 func Weaken(t *testing.T, cfg Config, build func(w *sim.World), own ...Weakening) *Weakened {
 	t.Helper()
 	r := newRunner(t, cfg, func(_ testing.TB, w *sim.World) { add(build, w) })
-	o, err := environment(r.cfg.Seeds)
-	if err != nil {
-		fatalf(t, "simtest: %v", err)
-	}
+	o := r.order
 	out := &Weakened{t: t}
 	if r.served(t) || o.plan != "" {
+		return out
+	}
+	if o.shard.Index > 1 {
+		say(t, fmt.Sprintf("simtest: %s: Weaken needs all its seeds together, so it runs only in the first shard\n", t.Name()))
 		return out
 	}
 	test, err := cfg.complete().weakened(build, own)

@@ -4,11 +4,14 @@ import (
 	"context"
 	"errors"
 	"math"
+	"slices"
 
 	"github.com/spf13/cobra"
 
 	"distsim/cmd/internal/projects"
+	"distsim/cmd/simctl/internal/failure"
 	"distsim/cmd/simctl/internal/subject"
+	"distsim/internal/hunt"
 	"distsim/scenarios"
 )
 
@@ -45,15 +48,15 @@ func (k Kit) Hunt(prepare func(context.Context, *scenarios.Hunt) error) *cobra.C
 		if f.cpu.Time > 0 {
 			return errors.New("--cpu-time: a fleet does not measure the CPU time of its workers; use --for")
 		}
+		if f.shard.IsValid() {
+			return errors.New("--shard: a fleet divides the seeds among its workers; omit it")
+		}
 		if f.knownFile != "" && !f.keep {
 			return errors.New("--known needs --keep-going here, because workers do not read the file; add that flag")
 		}
-		if err := prepare(ctx, h); err != nil {
-			return err
-		}
-		return k.chase(ctx, s, h, f)
+		return k.chase(ctx, f.finds(s, h), f, prepare)
 	})
-	for _, name := range []string{"resume", "test", "cpu-time"} {
+	for _, name := range []string{"resume", "test", "cpu-time", "shard"} {
 		cmd.Flags().Lookup(name).Hidden = true
 	}
 	return cmd
@@ -78,17 +81,26 @@ func (k Kit) Report(cmd *cobra.Command, open func(ctx context.Context, id string
 		if err != nil {
 			return err
 		}
-		return k.chase(cmd.Context(), s, h, f)
+		return k.chase(cmd.Context(), f.finds(s, h), f, nil)
 	}
 	return cmd
 }
 
-// chase runs a hunt whose crew keeps its own journal.
-func (k Kit) chase(ctx context.Context, s *subject.Subject, h *scenarios.Hunt, f *huntFlags) error {
-	if _, err := k.a.tryPlans(ctx, s, h, f); err != nil {
+// chase runs a hunt whose crew keeps its own journal. prepare may be nil, and is not called if a saved plan ends the hunt.
+func (k Kit) chase(ctx context.Context, plans *failure.Finds, f *huntFlags, prepare func(context.Context, *scenarios.Hunt) error) error {
+	h := plans.Hunt
+	err := k.a.tryPlans(ctx, plans, f)
+	if err == nil && prepare != nil && (h.Keep || !slices.ContainsFunc(h.Simctl.Plans, hunt.SavedPlan.Fails)) {
+		err = prepare(ctx, h)
+	}
+	if err != nil {
 		return err
 	}
-	return k.a.chase(ctx, f.finds(s, h), f, func(bool) {})
+	rep, err := k.a.sweep(ctx, plans.Subject, h, f)
+	if err != nil {
+		return err
+	}
+	return k.a.reportHunt(ctx, plans, rep, f, func(bool) {})
 }
 
 // Graceful makes the first Ctrl-C end the command's context, not the process.

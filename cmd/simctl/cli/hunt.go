@@ -3,6 +3,7 @@ package cli
 import (
 	"cmp"
 	"context"
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"math"
@@ -28,8 +29,7 @@ const listedDeclared = 10
 
 // huntFlags are what a user says about a hunt.
 type huntFlags struct {
-	// Only a test has these.
-	noFaults bool
+	noFaults bool // only a project has it
 	shard    hunt.Shard
 
 	seeds    seedRange
@@ -92,6 +92,9 @@ for that file. A known cause also hides other bugs with the same symptom.
 --shrink and --html apply to the smallest failing run of each cause, for at most 20 causes.
 They start when the hunt has ended, so --for and --cpu-time do not limit them.
 
+--plans runs saved plans before the seeds, as regression tests. --shard splits the seeds
+among CI jobs.
+
 A plan file supplies the scenario and its parameters; each seed generates its own faults.
 
 Measures are summarized over all runs. A duration or a count has one value per run;
@@ -116,7 +119,7 @@ one or missing required coverage, 2 usage error, 3 inconclusive, 130 interrupted
 			}
 			what := a.env.Ref(args, f.test)
 			what.Set = scenarios.Values(f.set)
-			what.Needs = needs | subject.BlackBox.If(f.blackBox) | subject.CPULimit.If(f.cpu.Time > 0)
+			what.Needs = needs | subject.BlackBox.If(f.blackBox)
 			if !cmd.Flags().Changed("shape") && (what.File != "" || f.test != "") {
 				f.shape = defaultShape
 			}
@@ -136,11 +139,13 @@ one or missing required coverage, 2 usage error, 3 inconclusive, 130 interrupted
 func (f *huntFlags) addSweep(a *app, cmd *cobra.Command) {
 	f.seeds.addSeeds(cmd.Flags())
 	addCPUTime(cmd.Flags(), &f.cpu.Time)
-	cmd.Flags().DurationVar(&f.limit, "for", 0, "stop after this much time, such as 30s or 10m; without --seeds, start at seed 1")
+	cmd.Flags().DurationVar(&f.limit, "for", f.limit, "stop after this much time, such as 30s or 10m; without --seeds, start at seed 1")
 	cmd.Flags().IntVarP(&f.workers, "jobs", "j", f.workers, "the number of parallel runs")
 	cmd.Flags().Lookup("jobs").DefValue = "one per processor"
 	cmd.Flags().BoolVar(&f.keep, "keep-going", false, "continue after a failing seed")
 	cmd.Flags().BoolVar(&f.resume, "resume", false, "continue the same command after it was interrupted or killed")
+	cmd.Flags().Var(&f.shard, "shard", "run every Nth seed from seed K on; 'simctl merge' adds up the reports of --json")
+	cmd.Flags().StringVar(&f.planDir, "plans", "", "run the plans in this `DIR` first, and read its known.txt")
 	a.addBudget(cmd)
 }
 
@@ -158,9 +163,14 @@ func checkCPUTime(changed func(flag string) bool, limit time.Duration) error {
 // addOutput adds the flags that say what becomes of the results.
 func (f *huntFlags) addOutput(cmd *cobra.Command) {
 	cmd.Flags().IntVar(&f.seen, "declared", 0, "also write plans of the first `N` seeds with expected violations")
-	cmd.Flags().StringVar(&f.out, "out", "failures", "write plans into this `DIR`, named SCENARIO-SEED.yaml unless another run has that name")
 	cmd.Flags().StringVar(&f.html, "html", "", "write an HTML report of one run per cause into this `DIR`, and an index.html")
 	cmd.Flags().BoolVar(&f.shrink, "shrink", false, "shrink one run per cause, and write it as SCENARIO-SEED-small.yaml")
+	f.addResults(cmd)
+}
+
+// addResults adds those of them that every hunt has.
+func (f *huntFlags) addResults(cmd *cobra.Command) {
+	cmd.Flags().StringVar(&f.out, "out", "failures", "write plans into this `DIR`, named SCENARIO-SEED.yaml unless another run has that name")
 	cmd.Flags().StringVar(&f.knownFile, "known", "", "count the failures whose causes this `FILE` lists, and do not fail for them")
 	cmd.Flags().StringVar(&f.xml, "junit", "", "write JUnit XML to `FILE`")
 	cmd.Flags().BoolVar(&f.json, "json", false, "print one JSON document")
@@ -233,7 +243,7 @@ func (a *app) huntFor(ctx context.Context, what subject.Ref, f *huntFlags, by hu
 	} else if err != nil {
 		return fmt.Errorf("--set: %w", err)
 	}
-	if err := f.checkDirs(); err != nil {
+	if err := cmp.Or(f.checkDirs(), f.keepToShard()); err != nil {
 		return err
 	}
 	return by(ctx, p.Subject, f.hunt(p.Subject), f)
@@ -246,47 +256,41 @@ func (f *huntFlags) hunt(s *subject.Subject) *scenarios.Hunt {
 
 // huntHere hunts in this process, with a journal.
 func (a *app) huntHere(ctx context.Context, s *subject.Subject, h *scenarios.Hunt, f *huntFlags) error {
-	saved, err := a.tryPlans(ctx, s, h, f)
+	plans := f.finds(s, h)
+	rep, end, err := a.runHunt(ctx, plans, f)
 	if err != nil {
-		return err
-	}
-	plans, identity := f.finds(s, h), f.identity(a, s)
-	o := hunt.Options{CPU: f.cpu, Plans: saved, Known: f.known, NoFaults: f.noFaults, Notef: a.env.Notef}
-	o.Shard, o.OnlyMatrix = f.shard, f.shard.IsValid() && f.cpu.Default
-	if f.resume {
-		o.Check = func() error { return plans.CheckTimeLeft(identity) }
-	}
-	rep, err := h.Prepare(ctx, s.Label, o)
-	if err != nil {
-		return err
-	}
-	if rep != nil {
-		return a.reportHunt(ctx, plans, rep, f, func(bool) {})
-	}
-	h.Every = journalEvery
-	h.Simctl.Prepared = hunt.Spent{CPU: hunt.CPUTime() - a.beganCPU, Wall: time.Since(a.began)}
-	end, err := plans.OpenJournal(identity, f.resume)
-	if err != nil {
-		return err
-	}
-	return a.chase(ctx, plans, f, end)
-}
-
-// chase tries the seeds, writes the plans of those that fail, and reports. end is told whether something is left to resume.
-func (a *app) chase(ctx context.Context, plans *failure.Finds, f *huntFlags, end func(unfinished bool)) error {
-	plans.Hunt.Found = plans.Found
-	plans.Announce = plans.Hunt.Scenario.Test != nil
-	rep, err := a.sweep(ctx, plans.Subject, plans.Hunt, f)
-	if err != nil {
-		end(true)
 		return err
 	}
 	return a.reportHunt(ctx, plans, rep, f, end)
 }
 
+// runHunt runs the saved plans and the seeds. end is to be told whether something is left to resume.
+func (a *app) runHunt(ctx context.Context, plans *failure.Finds, f *huntFlags) (rep *scenarios.HuntReport, end func(unfinished bool), err error) {
+	s, h, identity := plans.Subject, plans.Hunt, f.identity(a, plans.Subject)
+	h.Simctl = hunt.Options{CPU: f.cpu, Meter: a.env.Meter, NoFaults: f.noFaults, Notef: a.env.Notef, Shard: f.shard, OnlyMatrix: f.shard.IsValid() && f.cpu.Default}
+	if f.resume {
+		h.Simctl.Check = func() error { return plans.CheckTimeLeft(identity) }
+	}
+	if err = a.tryPlans(ctx, plans, f); err == nil {
+		rep, err = h.Prepare(ctx, s.Label, h.Simctl)
+	}
+	if rep != nil || err != nil {
+		return rep, func(bool) {}, err
+	}
+	h.Every = journalEvery
+	h.Simctl.Prepared = hunt.Spent{CPU: hunt.CPUTime() - a.beganCPU, Wall: time.Since(a.began)}
+	if end, err = plans.OpenJournal(identity, f.resume); err != nil {
+		return nil, nil, err
+	}
+	if rep, err = a.sweep(ctx, s, h, f); err != nil {
+		end(true)
+	}
+	return rep, end, err
+}
+
 // reportHunt does what the flags say with the failures, and prints the report.
 func (a *app) reportHunt(ctx context.Context, plans *failure.Finds, rep *scenarios.HuntReport, f *huntFlags, end func(unfinished bool)) error {
-	f.tallyKnown(rep)
+	f.nameShard(plans.Subject, rep)
 	var failed error
 	if err := plans.Finish(rep); err != nil {
 		failed = in("--out", err)
@@ -363,8 +367,19 @@ func (f *huntFlags) identity(a *app, s *subject.Subject) string {
 	return shell.Join(words...)
 }
 
+// nameShard lets merge refuse the shards of different hunts. Those of a project are compared by their servers and cells.
+func (f *huntFlags) nameShard(s *subject.Subject, rep *scenarios.HuntReport) {
+	if len(rep.Shards) > 0 && s.Project == nil {
+		words, parameters := s.HuntArgs(scenarios.Values(f.set), f.shape == drawnShape)
+		rep.Shards[0].Hunt = fmt.Sprintf("%.4x", sha256.Sum256(fmt.Append(nil, words, parameters, f.blackBox)))
+	}
+}
+
+// finds lets a hunt write the plans of its failures as it finds them.
 func (f *huntFlags) finds(s *subject.Subject, h *scenarios.Hunt) *failure.Finds {
-	return &failure.Finds{Subject: s, Hunt: h, Dir: f.out, HTML: f.html, Declared: f.seen}
+	plans := &failure.Finds{Subject: s, Hunt: h, Dir: f.out, HTML: f.html, Declared: f.seen, Announce: s.Project != nil}
+	h.Found = plans.Found
+	return plans
 }
 
 // processFinds carries out --shrink and --html.
@@ -379,4 +394,14 @@ func (a *app) processFinds(ctx context.Context, plans *failure.Finds, rep *scena
 	bar := a.progress(label, unit, uint64(len(plans.Selected(rep))))
 	defer bar.stop()
 	return plans.ProcessAll(ctx, rep, f.shrink, f.workers, bar.update)
+}
+
+// keepToShard lets the seeds begin with the first of the shard.
+func (f *huntFlags) keepToShard() error {
+	first := f.shard.First(f.seeds.from)
+	if first < f.seeds.from || first > f.seeds.to && f.chosen {
+		return fmt.Errorf("--shard %v has none of %s; name more seeds, or use fewer shards", f.shard, f.seeds.heading())
+	}
+	f.seeds.from = first
+	return nil
 }

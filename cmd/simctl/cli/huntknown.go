@@ -4,15 +4,21 @@ import (
 	"cmp"
 	"errors"
 	"io/fs"
-	"slices"
+	"os"
+	"path/filepath"
 
 	"distsim/cmd/simctl/internal/files"
+	"distsim/internal/cause"
 	"distsim/internal/hunt"
 	"distsim/scenarios"
 )
 
-// readKnown reads the file of --known.
+// readKnown reads the file of --known, or else the one beside the saved plans.
 func (f *huntFlags) readKnown() (err error) {
+	beside := filepath.Join(f.planDir, cause.FileName)
+	if _, err := os.Stat(beside); f.knownFile == "" && f.planDir != "" && !errors.Is(err, fs.ErrNotExist) {
+		f.knownFile = beside
+	}
 	if f.knownFile == "" {
 		return nil
 	}
@@ -24,17 +30,6 @@ func (f *huntFlags) readKnown() (err error) {
 		return in("--known", err)
 	}
 	return nil
-}
-
-// tallyKnown joins the counts of a report with the entries of the file.
-func (f *huntFlags) tallyKnown(rep *scenarios.HuntReport) {
-	for i := range rep.Known {
-		counted, k := &rep.Known[i], &f.known[i]
-		k.Count, k.Seeds = counted.Count, counted.Seeds
-		k.Narrower = slices.Compact(slices.Sorted(slices.Values(slices.Concat(k.Narrower, counted.NarrowNames))))
-		counted.NarrowNames = k.Narrower
-		counted.Reason, counted.Gone = k.Reason, k.Gone(rep.Ran)
-	}
 }
 
 // howToAccept are the lines that add the causes of a hunt that goes on, or has a file of known causes, to that file.

@@ -19,10 +19,10 @@ func (a *app) showHunt(rep *scenarios.HuntReport, v verdict, test *testReport, f
 	if test != nil {
 		a.showTest(test, rep, v, f)
 	} else {
-		if findings := huntFindings(rep, v.word(), f.keep || f.knownFile != ""); len(findings) > 0 {
+		if findings := append(planFindings(rep), huntFindings(rep, v.word(), f.keep || f.knownFile != "")...); len(findings) > 0 {
 			a.out.printf("\n%s\n", strings.Join(findings, "\n"))
 		}
-		a.showStatistics(rep, v, f, rep.Coverage.Lines(), huntFacts(rep, f))
+		a.showStatistics(rep, v, rep.Coverage.Lines(), huntFacts(rep, f))
 	}
 	if next := append(a.huntNextSteps(rep, f), howToAccept(rep, f)...); len(next) > 0 {
 		a.out.printf("\n%s\n", strings.Join(next, "\n"))
@@ -32,7 +32,7 @@ func (a *app) showHunt(rep *scenarios.HuntReport, v verdict, test *testReport, f
 }
 
 // showStatistics prints the seeds, some lines with labels, some facts, and the known causes.
-func (a *app) showStatistics(rep *scenarios.HuntReport, v verdict, f *huntFlags, lines []string, facts []fact) {
+func (a *app) showStatistics(rep *scenarios.HuntReport, v verdict, lines []string, facts []fact) {
 	if rep.Ran == 0 {
 		return
 	}
@@ -44,7 +44,16 @@ func (a *app) showStatistics(rep *scenarios.HuntReport, v verdict, f *huntFlags,
 		a.showFacts([]fact{{"seeds", seedsListed(rep)}})
 	}
 	a.showFacts(nil, lines...)
-	a.showFacts(facts, cause.Summary(f.known, rep.Ran)...)
+	a.showHuntFacts(rep, facts)
+}
+
+// showHuntFacts prints some facts, and the rows that every hunt has.
+func (a *app) showHuntFacts(rep *scenarios.HuntReport, facts []fact) {
+	sweep := rep.Sweep()
+	if rep.OutOfBudget > 0 {
+		facts = append(facts, fact{"undecided", sweep.Undecided.Describe(rep.Ran)})
+	}
+	a.showFacts(append(facts, savedPlanFacts(rep)...), cause.Summary(sweep.Tallies, rep.Ran)...)
 }
 
 // huntVerdict words the verdict on a hunt.
@@ -199,7 +208,7 @@ func huntFacts(rep *scenarios.HuntReport, f *huntFlags) []fact {
 		out = append(out, fact{"coverage", d.String()})
 	}
 	out = append(out, fact{"simulated", simulated(rep.VirtualNS) + ", " + amount(rep.Events, "event")})
-	if rep.Undecided > 0 && rep.Exit() != exitInconclusive {
+	if rep.Undecided > rep.OutOfBudget && rep.Exit() != exitInconclusive {
 		out = append(out, fact{"undecided", amount(rep.Undecided, "seed")})
 	}
 	if rep.BlackBox {

@@ -44,6 +44,8 @@ you can. Arguments after -- go to the program.
 Properties whose names begin with extra/ are checks that Maelstrom lacks. They are reported
 separately, and count for the verdict only with --strict.
 
+--keep-going, --known, --plans, --resume and --shard work as in 'simctl hunt'.
+
 Exit status: 0 PASS, 1 FAIL, 2 usage or build error, 3 inconclusive, 130 interrupted.`
 
 // maelstromFlags are what a user says beside the parameters of the scenario.
@@ -62,7 +64,7 @@ type maelstromFlags struct {
 var maelstromUnits = map[string]time.Duration{"time-limit": time.Second, "nemesis-interval": time.Second, "latency": time.Millisecond}
 
 func (a *app) maelstrom() *cobra.Command {
-	f := &maelstromFlags{hunt: huntFlags{seeds: seedRange{from: 1, to: math.MaxUint64, open: true}}}
+	f := &maelstromFlags{hunt: huntFlags{seeds: seedRange{from: 1, to: math.MaxUint64, open: true}, workers: defaultWorkers(), limit: 10 * time.Second, shape: defaultShape}}
 	test := &cobra.Command{
 		Use:   "test -w WORKLOAD --bin PROGRAM [-- ARGUMENT...]",
 		Short: "Run a workload against a program, with many seeds",
@@ -71,7 +73,7 @@ func (a *app) maelstrom() *cobra.Command {
   simctl maelstrom test -w broadcast --bin gossip.py --node-count 5 --time-limit 20 --rate 10 --nemesis partition
   simctl maelstrom test -w kafka --bin target/debug/log --node-count 2 --concurrency 2n --seeds 1-200`,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if err := f.check(cmd); err != nil {
+			if err := f.check(a, cmd); err != nil {
 				return err
 			}
 			params, err := a.maelstromParams(cmd.Flags(), f, args)
@@ -82,6 +84,8 @@ func (a *app) maelstrom() *cobra.Command {
 		},
 	}
 	addMaelstromParams(test.Flags())
+	f.hunt.addSweep(a, test)
+	f.hunt.addResults(test)
 	f.add(test.Flags())
 	parent := &cobra.Command{
 		Use: "maelstrom", Short: "Test a Maelstrom program, such as a solution of Gossip Glomers",
@@ -127,42 +131,31 @@ func (f *maelstromFlags) add(flags *pflag.FlagSet) {
 	flags.BoolVar(&f.logSends, "log-net-send", false, "print each message that is sent, in the same run as --log-stderr")
 	flags.BoolVar(&f.logReceipts, "log-net-recv", false, "print each message that arrives, in the same run as --log-stderr")
 	flags.Uint64Var(&f.count, "test-count", 0, "run seeds 1 to `N`")
-	f.hunt.seeds.addSeeds(flags)
-	addCPUTime(flags, &f.hunt.cpu.Time)
-	flags.Lookup("seeds").DefValue = "from 1 on"
-	flags.DurationVar(&f.hunt.limit, "for", 10*time.Second, "start no seed after this much real time; no limit with --seeds, --test-count or --cpu-time")
-	flags.IntVarP(&f.hunt.workers, "jobs", "j", defaultWorkers(), "the number of parallel runs")
-	flags.Lookup("jobs").DefValue = "one per processor"
 	flags.BoolVar(&f.strict, "strict", false, "also fail if a check fails that Maelstrom lacks")
 	flags.BoolVar(&f.noExplain, "no-explain", false, "report a failure without shrinking and explaining it")
-	flags.StringVar(&f.hunt.out, "out", "failures", "write plans and HTML reports into this `DIR`")
-	flags.BoolVar(&f.hunt.json, "json", false, "print one JSON document, without explanations")
+	flags.Lookup("seeds").DefValue = "from 1 on"
+	flags.Lookup("for").Usage = "start no seed after this much real time; no limit with --seeds, --test-count or --cpu-time"
+	flags.Lookup("out").Usage = "write plans and HTML reports into this `DIR`"
+	flags.Lookup("json").Usage += ", without explanations"
 }
 
-func (f *maelstromFlags) check(cmd *cobra.Command) error {
-	changed := cmd.Flags().Changed
-	chosen, err := chosenSeeds(changed)
-	if err := cmp.Or(err, checkCPUTime(changed, f.hunt.cpu.Time)); err != nil {
+func (f *maelstromFlags) check(a *app, cmd *cobra.Command) error {
+	if err := f.hunt.check(a, cmd); err != nil {
 		return err
 	}
+	changed, chosen := cmd.Flags().Changed, f.hunt.chosen
 	switch {
 	case !changed("bin"):
 		return errors.New("--bin is missing: name the program to test, as in --bin ./solution")
 	case changed("test-count") && (f.count == 0 || chosen):
 		return errors.New("--test-count: want a positive number, and no --seeds beside it")
-	case f.hunt.workers < 1 || f.hunt.workers > maxWorkers:
-		return fmt.Errorf("-j %d: want 1 to %d parallel runs", f.hunt.workers, maxWorkers)
-	case f.hunt.limit <= 0:
-		return fmt.Errorf("--for %v: want a positive duration, such as 30s", f.hunt.limit)
-	case f.hunt.out == "":
-		return errors.New("--out: want a directory, such as failures")
 	case changed("test-count"):
 		f.hunt.seeds = seedRange{from: 1, to: f.count}
 	}
 	if (chosen || changed("test-count") || changed("cpu-time")) && !changed("for") {
 		f.hunt.limit = 0
 	}
-	return f.hunt.checkDirs()
+	return cmp.Or(f.hunt.checkDirs(), f.hunt.keepToShard())
 }
 
 // maelstromParams turns the flags into the parameters of a plan. It checks them, and then builds the program.

@@ -14,7 +14,6 @@ import (
 	"distsim/cmd/simctl/internal/files"
 	"distsim/cmd/simctl/internal/maelstrom"
 	"distsim/cmd/simctl/internal/maelstrom/program"
-	"distsim/cmd/simctl/internal/subject"
 	"distsim/internal/guests/guesttrace"
 	"distsim/internal/hunt"
 	"distsim/scenarios"
@@ -37,6 +36,11 @@ type maelstromReport struct {
 	Loops     []string           `json:"loops,omitempty"` // work that never ends
 	Measures  []scenarios.Spread `json:"measures"`
 
+	Causes []scenarios.Cause      `json:"causes,omitempty"` // with --keep-going
+	Known  []scenarios.KnownCause `json:"known,omitempty"`
+	Plans  []hunt.SavedPlan       `json:"saved_plans,omitempty"`
+	Shard  *scenarios.HuntReport  `json:"shard,omitempty"` // for simctl merge
+
 	plans *failure.Finds
 }
 
@@ -57,13 +61,15 @@ func (a *app) testMaelstrom(ctx context.Context, params scenarios.Values, f *mae
 	}
 	stoppable, stop := context.WithCancel(ctx)
 	defer stop()
-	h := &scenarios.Hunt{Scenario: s.Scenario, Params: params, From: f.hunt.seeds.from, To: f.hunt.seeds.to, For: f.hunt.limit, Workers: f.hunt.workers, Keep: true, Patience: time.Hour}
-	h.Simctl.CPU = f.hunt.cpu
+	f.hunt.set = settings(params)
+	h := f.hunt.hunt(s)
+	h.Keep, h.Patience = true, time.Hour // an extra property does not end it
 	h.Found = func(x scenarios.Failure, _ bool) {
-		if f.strict || !maelstrom.IsExtra(x.Property) {
+		if f.counts(x.Property) && !f.hunt.keep {
 			stop()
 		}
 	}
+	plans := &failure.Finds{Subject: s, Hunt: h, Dir: f.hunt.out, HTML: f.hunt.out}
 	slow := time.AfterFunc(30*time.Second, func() {
 		fmt.Fprintln(a.err, "note: the first seed has taken 30s so far. Its cost grows with --time-limit, --rate and --node-count, "+
 			"and with how often the program wakes")
@@ -74,44 +80,85 @@ func (a *app) testMaelstrom(ctx context.Context, params scenarios.Values, f *mae
 			slow.Stop()
 		}
 	}
-	rep, err := a.sweep(stoppable, s, h, &f.hunt)
+	rep, end, err := a.runHunt(stoppable, plans, &f.hunt)
 	if err != nil {
 		return err
 	}
 	rep.Interrupted = ctx.Err() != nil
-	r, err := maelstromReportOf(s, h, rep, values, f)
+	err = a.reportMaelstrom(plans, rep, values, f)
+	end(rep.Interrupted)
+	return err
+}
+
+// counts reports whether a property decides the verdict.
+func (f *maelstromFlags) counts(property string) bool {
+	return f.strict || !maelstrom.IsExtra(property)
+}
+
+// reportMaelstrom saves the failures, and prints the report.
+func (a *app) reportMaelstrom(plans *failure.Finds, rep *scenarios.HuntReport, values scenarios.Values, f *maelstromFlags) error {
+	r, err := maelstromReportOf(plans, rep, values)
 	if err != nil {
 		return err
 	}
-	if err := a.logMaelstrom(h, r, f); err != nil {
+	if err := cmp.Or(r.keepWhatCounts(rep, f), a.logMaelstrom(plans.Hunt, r, f)); err != nil {
 		return err
 	}
-	v := r.verdict(rep, f.strict)
+	v := r.verdict(rep)
 	v.hint = f.hunt.seeds.countHint()
 	if r.Verdict = strings.ToLower(v.word()); v.exit == exitInconclusive {
 		r.Undecided = v.reason
 	}
+	unwritten := a.writeJUnit(plans.Subject, rep, v, nil, &f.hunt)
 	exit := a.conclude(r.Workload, v, f.hunt.json, r, func() { err = a.showMaelstrom(r, rep, values, f) })
-	return cmp.Or(err, exit)
+	return cmp.Or(unwritten, err, exit)
 }
 
-// verdict counts the extra properties only if strict is set.
-func (r *maelstromReport) verdict(rep *scenarios.HuntReport, strict bool) verdict {
-	failed := r.Failure != nil || strict && len(r.Extra) > 0
-	sweep := hunt.Sweep{Ran: rep.Ran, Failed: failed, Undecided: rep.Doubtful != nil, Interrupted: rep.Interrupted && !failed}
+// keepWhatCounts leaves in the report of the hunt only what decides the verdict, with a plan for each failure.
+func (r *maelstromReport) keepWhatCounts(rep *scenarios.HuntReport, f *maelstromFlags) error {
+	rep.Failures = slices.DeleteFunc(rep.Failures, func(x scenarios.Failure) bool { return !f.counts(x.Property) })
+	if !f.hunt.keep { // later ones depend on timing
+		rep.Failures = rep.Failures[:min(1, len(rep.Failures))]
+	}
+	for i, p := range rep.Plans {
+		if p.Fails() && !f.counts(p.Property) {
+			rep.Plans[i] = hunt.SavedPlan{File: p.File, Result: hunt.PlanPassed}
+		}
+	}
+	rep.Causes = rep.CausesOf(rep.Groups())
+	rep.Coverage.NeedsSuccess = false // each workload has its own rule for that
+	rep.Interrupted = rep.Interrupted && (len(rep.Failures) == 0 || f.hunt.keep)
+	r.Known, r.Plans = rep.Known, rep.Plans
+	if f.hunt.keep {
+		r.Causes = rep.Causes
+	}
+	if f.hunt.shard.IsValid() {
+		r.Shard = rep
+		r.plans.Hunt.Conclude(rep)
+		f.hunt.nameShard(r.plans.Subject, rep)
+	}
+	if err := r.plans.Finish(rep); err != nil {
+		return in("--out", err)
+	}
+	return nil
+}
+
+// verdict words that of the hunt in Maelstrom's terms.
+func (r *maelstromReport) verdict(rep *scenarios.HuntReport) verdict {
+	sweep := rep.Sweep()
 	why := sweep.Verdict()
 	v := verdict{exit: why.Exit()}
 	switch why {
 	case hunt.Violations:
-		v.reason = r.violation(sweep.Undecided)
+		v.reason = r.violation(rep.Undecided > 0)
 	case hunt.Interrupted:
 		v.reason = "after " + amount(rep.Ran, "seed")
 	case hunt.Undecided:
 		v.reason = fmt.Sprintf("seed %d: %s", *rep.Doubtful, rep.Reason)
-	case hunt.NoSeeds:
-		v.reason = "no seed was run"
-	default:
+	case hunt.NoViolations:
 		v.reason = "Maelstrom's checks hold in " + seedsRun(rep)
+	default:
+		v = huntVerdict(rep, why)
 	}
 	return v
 }
@@ -129,7 +176,7 @@ func (r *maelstromReport) violation(undecided bool) string {
 }
 
 // maelstromReportOf keeps one failure of Maelstrom's checks, and one of each extra property. It saves and repeats them.
-func maelstromReportOf(s *subject.Subject, h *scenarios.Hunt, rep *scenarios.HuntReport, v scenarios.Values, f *maelstromFlags) (*maelstromReport, error) {
+func maelstromReportOf(plans *failure.Finds, rep *scenarios.HuntReport, v scenarios.Values) (*maelstromReport, error) {
 	r := &maelstromReport{Version: 1, Workload: v.Choice("workload"), Program: v.Text("bin"), Runtime: v.Text("runtime"), Hash: v.Text("hash"),
 		Seeds: rep.Covered, Extra: []maelstromFailure{}, Measures: rep.Measures}
 	for _, mark := range rep.Coverage.Marks {
@@ -149,13 +196,18 @@ func maelstromReportOf(s *subject.Subject, h *scenarios.Hunt, rep *scenarios.Hun
 			r.Failure = &maelstromFailure{Failure: first, Seeds: 1}
 		}
 	}
-	r.plans = &failure.Finds{Subject: s, Hunt: h, Dir: f.hunt.out, HTML: f.hunt.out}
+	r.plans = plans
 	for _, x := range r.failures() {
 		if err := r.plans.Save(&x.Failure); err != nil {
 			return nil, in("--out", err)
 		}
+		if x.Plan.Version == 0 { // of a resumed hunt
+			if err := plans.Hunt.Again(&x.Failure); err != nil {
+				return nil, err
+			}
+		}
 		var err error
-		if x.again, err = h.Scenario.Run(x.Plan, scenarios.Options{Records: true}); err != nil {
+		if x.again, err = plans.Hunt.Scenario.Run(x.Plan, scenarios.Options{Records: true}); err != nil {
 			return nil, err
 		}
 		x.Repeats = x.Plan.Expect != nil && x.Plan.Expect.Hash == fmt.Sprintf("%016x", x.again.Result.Hash)
@@ -213,10 +265,17 @@ func (a *app) showMaelstrom(r *maelstromReport, rep *scenarios.HuntReport, v sce
 	for _, x := range r.Extra {
 		a.out.printf("  %s, in %s: seed %d: %s\n", x.Property, shareOfSeeds(uint64(x.Seeds), rep), x.Seed, oneLine(x.Detail))
 	}
+	findings := planFindings(rep)
+	if f.hunt.keep || f.hunt.knownFile != "" || len(failedPlans(rep)) > 0 {
+		findings = slices.Concat(findings, huntFindings(rep, "", true), a.huntNextSteps(rep, &f.hunt), howToAccept(rep, &f.hunt))
+	}
+	if len(findings) > 0 {
+		a.out.printf("\n%s\n", strings.Join(findings, "\n"))
+	}
 	a.out.printf("\n")
 	failures := r.failures()
 	if len(failures) == 0 || !maelstrom.SpeaksForItself(failures[0].Property) {
-		a.showFacts(maelstromFacts(r, v))
+		a.showHuntFacts(rep, maelstromFacts(r, v))
 	}
 	if len(failures) == 0 {
 		return nil
@@ -268,7 +327,7 @@ func (a *app) showMaelstromFailure(plans *failure.Finds, x *maelstromFailure, f 
 	}
 	o := failure.Options{Search: reduce.Options{Width: defaultWorkers()}, Progress: a.searchBar("shrink " + plans.Subject.Label)}
 	obvious := maelstrom.SpeaksForItself(x.Property)
-	o.Shrink = !obvious && !f.noExplain && x.Repeats && !a.interrupted() && (f.strict || !maelstrom.IsExtra(x.Property))
+	o.Shrink = !obvious && !f.noExplain && x.Repeats && !a.interrupted() && f.counts(x.Property)
 	if obvious {
 		showLastLog(a.out, x)
 		showStack(a.out, failure.GuestStack(x.again.Result, x.Property))

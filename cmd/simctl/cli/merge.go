@@ -3,6 +3,7 @@
 package cli
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"strings"
@@ -10,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"distsim/cmd/simctl/internal/failure"
+	"distsim/internal/hunt"
 	"distsim/scenarios"
 )
 
@@ -18,8 +20,9 @@ func (a *app) merge() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "merge REPORT...",
 		Short: "Add up the reports of the shards of a test",
-		Long: `Add up the reports that the CI jobs of one test have written with 'simctl test --shard K/N
---json'. The result has the cells and the causes of all shards. Nothing runs again.
+		Long: `Add up the reports that the CI jobs of one test have written with --shard K/N and --json, in
+'simctl test', 'hunt' or 'maelstrom test'. The result has the cells and the causes of all
+shards, but no measures. Nothing runs again.
 
 The test is inconclusive if a shard is missing and no other has failed.
 
@@ -54,7 +57,8 @@ Exit status: 0 PASS, 1 a violation, 2 usage error or reports that do not belong 
 
 func (a *app) reportMerged(rep *scenarios.HuntReport, f *huntFlags) error {
 	const title = "merged shards"
-	rep.Test.Vacuous = rep.Vacuous()
+	totals := cmp.Or(rep.Test, &hunt.Totals{})
+	totals.Vacuous = rep.Vacuous()
 	v := huntVerdict(rep, rep.Sweep().Verdict())
 	var lacking []string
 	for _, shard := range rep.Shards.Lacking() {
@@ -69,7 +73,7 @@ func (a *app) reportMerged(rep *scenarios.HuntReport, f *huntFlags) error {
 		}
 	}
 	return a.conclude(title, v, f.json, rep, func() {
-		if findings := huntFindings(rep, v.word(), true); len(findings) > 0 {
+		if findings := append(planFindings(rep), huntFindings(rep, v.word(), true)...); len(findings) > 0 {
 			a.out.printf("\n%s\n", strings.Join(findings, "\n"))
 		}
 		var facts []fact
@@ -79,10 +83,10 @@ func (a *app) reportMerged(rep *scenarios.HuntReport, f *huntFlags) error {
 		for _, k := range rep.Known {
 			facts = append(facts, fact{"known", fmt.Sprintf("%s, in %s", printable(k.Name), amount(k.Count, "seed"))})
 		}
-		for _, line := range rep.Test.NotTested {
+		for _, line := range totals.NotTested {
 			facts = append(facts, fact{"not tested", printable(line)})
 		}
-		a.showStatistics(rep, v, f, mapped(rep.Coverage.Lines(), printable), facts)
+		a.showStatistics(rep, v, mapped(rep.Coverage.Lines(), printable), facts)
 		for _, plan := range failure.PlanOfEachCause(rep) {
 			a.out.printf("\nreplay: %s\n", printable(a.env.Replay(plan)))
 		}

@@ -21,14 +21,13 @@ func TestOneSeedAndACountAreToldApart(t *testing.T) {
 
 func TestBadLimitsOfSeedsAreRefused(t *testing.T) {
 	for args, want := range map[string]string{
-		"hunt raft --seed 1 --seeds 2":           "omit --seeds",
-		"test --seed 1 --seeds 2":                "omit --seeds",
-		"weaken raft --seed 1 --seeds 2":         "omit --seeds",
-		"maelstrom test --seed 1 --seeds 2":      "omit --seeds",
-		"hunt raft --seed 1-2":                   "not a seed",
-		"hunt raft --cpu-time 0s":                "want a positive duration",
-		"stress --cpu-time -1s":                  "want a positive duration",
-		"hunt --test ./store.Test --cpu-time 1s": "SIM_CPU_TIME",
+		"hunt raft --seed 1 --seeds 2":      "omit --seeds",
+		"test --seed 1 --seeds 2":           "omit --seeds",
+		"weaken raft --seed 1 --seeds 2":    "omit --seeds",
+		"maelstrom test --seed 1 --seeds 2": "omit --seeds",
+		"hunt raft --seed 1-2":              "not a seed",
+		"hunt raft --cpu-time 0s":           "want a positive duration",
+		"stress --cpu-time -1s":             "want a positive duration",
 	} {
 		if r := simctl(t, strings.Fields(args)...); r.code != 2 || !strings.Contains(r.stderr, want) {
 			t.Errorf("%s: exit %d and %q, want 2 and %q", args, r.code, r.stderr, want)

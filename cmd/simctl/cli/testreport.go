@@ -87,9 +87,7 @@ func (a *app) describeTest(plans *failure.Finds, rep *scenarios.HuntReport, f *h
 // describePlans has a line for each saved plan that does not pass, and runs the first that fails again for its summary.
 func (t *testReport) describePlans(s *subject.Subject, rep *scenarios.HuntReport) error {
 	failed := failedPlans(rep)
-	for _, p := range slices.Concat(failed, plansThat(rep, hunt.SavedPlan.Undecided)) {
-		t.plans = append(t.plans, fmt.Sprintf("%s: %s (%s)", printable(p.File), oneLine(p.Detail), printable(p.Property)))
-	}
+	t.plans = planFindings(rep)
 	if len(failed) == 0 {
 		return nil
 	}
@@ -149,7 +147,7 @@ func (a *app) showTest(t *testReport, rep *scenarios.HuntReport, v verdict, f *h
 	if rep.Test.WithoutFaults {
 		paragraph(caveats(&rep.Coverage))
 	} else {
-		a.showStatistics(rep, v, f, t.lines, append(savedPlanFacts(rep), selectionFacts(rep, f)...))
+		a.showStatistics(rep, v, t.lines, selectionFacts(rep, f))
 	}
 }
 

@@ -11,6 +11,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"distsim/faults"
@@ -25,6 +26,7 @@ type Host struct {
 	cmd    *child.Cmd
 	ended  chan struct{} // the command is over
 	output bytes.Buffer  // of go test; to be read when it has ended
+	cpu    atomic.Int64  // see CPUTime
 }
 
 // conn takes one request at a time.
@@ -182,6 +184,7 @@ func (h *Host) ask(q *request) (*reply, error) {
 	c := <-h.conns
 	defer func() { h.conns <- c }()
 	var r reply
+	began := time.Now()
 	err := c.out.Encode(q)
 	if err == nil {
 		err = c.in.Decode(&r)
@@ -189,8 +192,17 @@ func (h *Host) ask(q *request) (*reply, error) {
 	if err != nil {
 		return nil, h.lost(err)
 	}
+	if r.CPU > 0 {
+		h.cpu.Store(int64(r.CPU))
+	} else {
+		h.cpu.Add(int64(time.Since(began)))
+	}
 	return &r, nil
 }
+
+// CPUTime is that of the test and its guests until its latest reply. For a test whose distsim is too old to tell, it is the
+// real time of its runs.
+func (h *Host) CPUTime() time.Duration { return time.Duration(h.cpu.Load()) }
 
 // lost says what became of a test that does not answer any more.
 func (h *Host) lost(err error) error {

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/hunt"
 	"distsim/sim/run"
 	"distsim/sim/run/reduce"
 )
@@ -72,7 +73,9 @@ func serve(c net.Conn, connections int, decode Decode, s reduce.Subject) error {
 		}
 	}()
 	for q := range requests {
-		if err := out.Encode(q.answer(decode, s)); err != nil {
+		r := q.answer(decode, s)
+		r.CPU = hunt.CPUTime()
+		if err := out.Encode(r); err != nil {
 			return err
 		}
 	}

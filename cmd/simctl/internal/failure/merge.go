@@ -29,17 +29,24 @@ func Merge(paths []string) (*scenarios.HuntReport, error) {
 		sum = cmp.Or(sum, rep)
 	}
 	slices.SortFunc(sum.Shards, func(a, b hunt.ShardRun) int { return cmp.Compare(a.Index, b.Index) })
-	slices.SortStableFunc(sum.Failures, func(a, b scenarios.Failure) int { return cmp.Compare(a.Seed, b.Seed) })
+	bySeed := func(a, b scenarios.Failure) int { return cmp.Compare(a.Seed, b.Seed) }
+	slices.SortStableFunc(sum.Failures, bySeed)
+	slices.SortStableFunc(sum.Seen, bySeed)
+	sum.Measures = nil // percentiles do not add up
 	sum.Covered = cmp.Or(sum.Shards.Seeds(), "none")
 	sum.Causes = sum.CausesOf(sum.Groups())
 	return sum, nil
 }
 
 func readShard(path string) (*scenarios.HuntReport, error) {
-	const version, howTo = 1, "write one with 'simctl test --shard K/N --json > FILE'"
+	const version, howTo = 1, "write one with --shard K/N --json > FILE"
 	data, err := os.ReadFile(path)
 	if err != nil {
 		return nil, cmp.Or(errors.Unwrap(err), err)
+	}
+	var outer struct{ Shard json.RawMessage } // the report of a Maelstrom test
+	if json.Unmarshal(textfile.UTF8(data), &outer) == nil && outer.Shard != nil {
+		data = outer.Shard
 	}
 	var rep scenarios.HuntReport
 	invalid := func(r hunt.ShardRun) bool { return !r.IsValid() }
@@ -48,7 +55,7 @@ func readShard(path string) (*scenarios.HuntReport, error) {
 		return nil, fmt.Errorf("it is no report (%w); %s", err, howTo)
 	case rep.Version > version:
 		return nil, fmt.Errorf("the report has version %d, and this simctl reads up to %d; use a newer one", rep.Version, version)
-	case rep.Test == nil || len(rep.Shards) == 0 || slices.ContainsFunc(rep.Shards, invalid):
+	case len(rep.Shards) == 0 || rep.Missing > 0 && rep.Lacking == nil || slices.ContainsFunc(rep.Shards, invalid):
 		return nil, errors.New("it is no report of a shard; " + howTo)
 	}
 	return &rep, nil
@@ -57,13 +64,15 @@ func readShard(path string) (*scenarios.HuntReport, error) {
 func addShard(sum, rep *scenarios.HuntReport) error {
 	for _, r := range rep.Shards {
 		switch {
+		case rep.Scenario != sum.Scenario || r.Hunt != sum.Shards[0].Hunt || (rep.Test == nil) != (sum.Test == nil):
+			return errors.New("it is of another hunt than an earlier report; run all shards with the same subject and parameters")
 		case r.Count != sum.Shards[0].Count:
 			return fmt.Errorf("it is of shard %v, but an earlier report is of %v; merge the shards of one split", r.Shard, sum.Shards[0].Shard)
 		case slices.ContainsFunc(sum.Shards, func(other hunt.ShardRun) bool { return other.Index == r.Index }):
 			return fmt.Errorf("an earlier report is of shard %v too; name each once", r.Shard)
 		}
 	}
-	if !matrix.AreAlike(sum.Coverage.Matrix, rep.Coverage.Matrix) || sum.Ran > 0 && rep.Ran > 0 && !slices.Equal(sum.Test.Servers, rep.Test.Servers) {
+	if !matrix.AreAlike(sum.Coverage.Matrix, rep.Coverage.Matrix) || sum.Test != nil && sum.Ran > 0 && rep.Ran > 0 && !slices.Equal(sum.Test.Servers, rep.Test.Servers) {
 		return errors.New("it has other servers or cells than an earlier report; run all shards with one version of the project, its programs and simctl")
 	}
 	sum.Shards = append(sum.Shards, rep.Shards...)
@@ -71,27 +80,23 @@ func addShard(sum, rep *scenarios.HuntReport) error {
 	if sum.To != nil && (rep.To == nil || *rep.To > *sum.To) {
 		sum.To = rep.To
 	}
-	sum.Events += rep.Events
-	sum.VirtualNS += rep.VirtualNS
 	sum.WallNS = max(sum.WallNS, rep.WallNS)
 	sum.Failures = append(sum.Failures, rep.Failures...)
 	sum.Stuck = append(sum.Stuck, rep.Stuck...)
 	sum.Interrupted = sum.Interrupted || rep.Interrupted
-	sum.Undecided += rep.Undecided
-	if sum.Doubtful == nil {
-		sum.Doubtful, sum.Reason = rep.Doubtful, rep.Reason
+	sum.Seen = append(sum.Seen, rep.Seen...)
+	sum.Plans = withPlans(sum.Plans, rep.Plans)
+	if sum.Test != nil {
+		addTotals(sum, rep)
 	}
-	sum.Coverage.Add(&rep.Coverage)
-	addTotals(sum, rep)
 	addKnown(sum, rep.Known)
-	sum.Ran += rep.Ran
+	sum.Add(rep)
 	return nil
 }
 
 // addTotals keeps as not tested only what both reports say that of.
 func addTotals(sum, rep *scenarios.HuntReport) {
 	t, other := sum.Test, rep.Test
-	t.Add(other)
 	t.SpentNS += other.SpentNS
 	t.StoppedBy = cmp.Or(t.StoppedBy, other.StoppedBy)
 	t.WithoutFaults = t.WithoutFaults || other.WithoutFaults
@@ -102,11 +107,16 @@ func addTotals(sum, rep *scenarios.HuntReport) {
 	case rep.Ran > 0:
 		t.NotTested = commonLines(t.NotTested, other.NotTested)
 	}
-	for _, plan := range other.Plans {
-		if !slices.Contains(t.Plans, plan) {
-			t.Plans = append(t.Plans, plan)
+	t.Plans = withPlans(t.Plans, other.Plans)
+}
+
+func withPlans(all, more []hunt.SavedPlan) []hunt.SavedPlan {
+	for _, plan := range more {
+		if !slices.Contains(all, plan) {
+			all = append(all, plan)
 		}
 	}
+	return all
 }
 
 // commonLines returns the lines that both have. Of two lists with one label, as in "label: a, b", it keeps the common items.

@@ -41,7 +41,6 @@ var goTestLacks = map[Feature]string{
 	History:     "--history: simctl cannot export the history of a go test; check it in the test",
 	Values:      "this --format needs the operations' typed values, but a go test sends them to simctl as text; use another format, such as jsonl",
 	Weakenings:  "simctl cannot weaken a go test; call simtest.Weaken in the test",
-	CPULimit:    "--cpu-time: simctl cannot measure the processes of a go test; use --for, or run go test with SIM_CPU_TIME",
 	Fleet:       "other machines cannot run a go test; make its system a scenario of this program, or use 'simctl hunt'",
 }
 

@@ -4,14 +4,14 @@ import "testing"
 
 func TestAnInterruptEndsASeedBetweenCells(t *testing.T) {
 	interrupted := make(chan struct{})
-	c := &chase{hunt: &Hunt{}}
+	c := (&Hunt{Scenario: &Scenario{}}).newChase()
 	c.loop.To = 1
-	l := c.newLimits(interrupted)
-	if l.betweenCells(1) {
+	c.interrupted = interrupted
+	if c.endsBetweenCells(1) {
 		t.Error("the seed ends without a limit or an interrupt")
 	}
 	close(interrupted)
-	if !l.betweenCells(1) {
+	if !c.endsBetweenCells(1) {
 		t.Error("the seed goes on after an interrupt")
 	}
 }

@@ -1,0 +1,126 @@
+package hunt
+
+import (
+	"cmp"
+	"time"
+)
+
+// Limits end a hunt before its last seed. The zero value has none.
+//
+// Most hunts ask between seeds. A seed of a fault matrix can take minutes, so such a test also asks between cells. A limit
+// that its user has set then covers the whole command: the preparation counts, and time is kept for what follows the last cell.
+type Limits struct {
+	CPU     CPULimit
+	For     time.Duration // of real time; 0: none
+	Timeout time.Time     // when go test ends the process; zero: never
+
+	Meter      Meter // nil: the session reads no clock, and no limit applies
+	Workers    int   // see StartBudget
+	AfterFirst bool  // the CPU time of the first job is free, as it may compile guests
+
+	Before   Spent // by the seeds of earlier processes
+	Prepared Spent // by the command before its seeds
+	Cost     Cost  // of the test's run without faults, if it was measured
+
+	Awaits func() bool // reports whether required coverage is still missing; may be nil
+
+	began time.Time
+}
+
+func (s *Session) startLimits() {
+	l := &s.Limits
+	if l.Meter == nil {
+		return
+	}
+	l.began, _ = l.Meter()
+	if l.Cost.HasMatrix() {
+		l.Before.Wall += l.Prepared.Wall
+	}
+	if l.Cost.HasMatrix() && !l.CPU.Default {
+		l.Before.CPU += l.Prepared.CPU
+	}
+	if !l.AfterFirst {
+		s.Budget = StartBudget(l.Meter, l.Workers)
+	}
+}
+
+// Enough reads the meter, and reports whether a limit has been reached.
+func (s *Session) Enough() bool {
+	l := &s.Limits
+	if l.Meter == nil {
+		return false
+	}
+	if s.Budget == nil {
+		s.Budget = StartBudget(l.Meter, l.Workers)
+	}
+	b := s.Budget
+	b.CPU, b.Before = l.CPU, l.Before.CPU
+	if !l.CPU.Default {
+		b.CPU.Time -= s.reserve(l.CPU.Time)
+	}
+	if l.For > 0 {
+		b.Until = l.began.Add(l.For - l.Before.Wall - s.reserve(l.For))
+	}
+	if !l.Timeout.IsZero() {
+		b.Deadline = l.Timeout.Add(-s.spare(l.Timeout.Sub(b.Began)))
+	}
+	s.Ending = cmp.Or(s.Ending, b.After(WorkTime(s.work), l.Awaits != nil && l.Awaits()))
+	return s.Ending != GoesOn
+}
+
+// spare is the part of the time until go test's timeout that the seeds leave. A default test leaves half to the tests that
+// follow, and one with failures to their reports.
+func (s *Session) spare(all time.Duration) time.Duration {
+	if s.Limits.CPU.Default || s.failed {
+		return all / 2
+	}
+	return all / 20
+}
+
+// reserve is the part of a limit that is kept for the last checks of a batch, and for the repetition of a seed.
+func (s *Session) reserve(limit time.Duration) time.Duration {
+	if !s.Limits.Cost.HasMatrix() {
+		return 0
+	}
+	kept := s.Limits.Cost.LastChecks()
+	if s.affordsRepeat() && !s.failed {
+		kept += s.costOfRepeat()
+	}
+	return min(kept, limit/2)
+}
+
+// costOfRepeat is that of the cheapest run that is kept.
+func (s *Session) costOfRepeat() time.Duration {
+	var least uint64
+	for _, r := range s.first {
+		least = min(cmp.Or(least, r.Run.GuestWork), r.Run.GuestWork)
+	}
+	return s.Limits.Cost.OfRepeat(least)
+}
+
+// affordsRepeat reports whether the repetition of a seed takes only a small part of the limits that the user has set.
+func (s *Session) affordsRepeat() bool {
+	const share = 5
+	l := &s.Limits
+	fits := func(limit time.Duration) bool { return limit == 0 || s.costOfRepeat() <= limit/share }
+	return !l.Cost.HasMatrix() || fits(l.For) && (l.CPU.Default || fits(l.CPU.Time))
+}
+
+// SpentCPU is how much of the limit on CPU time is used; 0 without one.
+func (s *Session) SpentCPU() time.Duration {
+	switch {
+	case s.Limits.CPU.Time == 0:
+		return 0
+	case s.Budget == nil:
+		return s.Limits.Before.CPU
+	}
+	return max(s.Budget.Spent, s.Limits.Before.CPU)
+}
+
+// StoppedBy names the limit on CPU time, if that has ended the hunt.
+func (s *Session) StoppedBy() string {
+	if s.Ending != BudgetSpent {
+		return ""
+	}
+	return s.Limits.CPU.String()
+}

@@ -1,0 +1,57 @@
+package hunt
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+)
+
+// A SavedPlan is the result of a plan that a team keeps as a regression test.
+type SavedPlan struct {
+	File   string `json:"file"`
+	Result string `json:"result"` // one of the constants below
+
+	// Of its first new cause, or of the property that is undecided.
+	Cause    string `json:"cause,omitempty"`
+	Narrow   string `json:"narrow_cause,omitempty"`
+	Property string `json:"property,omitempty"`
+	Detail   string `json:"detail,omitempty"`
+}
+
+// The results of a saved plan.
+const (
+	PlanPassed       = "pass"
+	PlanKnown        = "known"
+	PlanFailed       = "fail"
+	PlanInconclusive = "inconclusive"
+)
+
+// Fails reports whether the plan has a new cause.
+func (p SavedPlan) Fails() bool { return p.Result == PlanFailed }
+
+// Undecided reports whether a checker could not decide it.
+func (p SavedPlan) Undecided() bool { return p.Result == PlanInconclusive }
+
+func savedPlan(file string, standing Standing, fresh []Symptom) SavedPlan {
+	switch standing {
+	case IsPassed:
+		return SavedPlan{File: file, Result: PlanPassed}
+	case IsKnown:
+		return SavedPlan{File: file, Result: PlanKnown}
+	case IsUndecided:
+		return SavedPlan{File: file, Result: PlanInconclusive, Property: fresh[0].Property, Detail: fresh[0].Detail}
+	}
+	x := fresh[0]
+	return SavedPlan{File: file, Result: PlanFailed, Cause: x.Released, Narrow: x.Narrow, Property: x.Property, Detail: x.Detail}
+}
+
+// PlansIn lists the saved plans of a folder by name, so a shrunk plan comes before its original.
+func PlansIn(folder string) (files []string, err error) {
+	entries, err := os.ReadDir(folder)
+	for _, e := range entries {
+		if !e.IsDir() && !strings.HasPrefix(e.Name(), ".") && filepath.Ext(e.Name()) == ".yaml" {
+			files = append(files, filepath.ToSlash(filepath.Join(folder, e.Name())))
+		}
+	}
+	return files, err
+}

@@ -1,0 +1,95 @@
+package simtest
+
+import (
+	"reflect"
+	"sync"
+	"testing"
+
+	"distsim/checker"
+	"distsim/sim"
+	"distsim/sim/run/remote"
+)
+
+// The code under test may assert with the testing.T of its subtest, or with that of the whole test.
+
+// testProperty is violated by a failed assertion.
+const testProperty = "test"
+
+// failedItself is the verdict on a run that has called t.Error or t.Fatal.
+func (r *runner) failedItself(t testing.TB) checker.Result {
+	detail := t.Name() + " called t.Error or t.Fatal; its messages are above"
+	if served, _ := remote.Serves(r.site.test); served {
+		detail = r.site.test + " called t.Error or t.Fatal; " + showsMessages
+	}
+	return checker.Result{Property: testProperty, Verdict: checker.Violated, Detail: detail}
+}
+
+// failsTest calls f, and reports whether that has failed the test. A subtest fails its parents too, so beside other
+// runs only the subtest itself can tell.
+func (r *runner) failsTest(t testing.TB, a attempt, f func()) bool {
+	watched := t
+	if !a.parallel && !r.root.Failed() {
+		watched = r.root
+	} else if !a.parallel && forgetFailure(r.root) {
+		watched = r.root
+		defer r.root.Fail()
+	}
+	before := watched.Failed()
+	exited := apart(f)
+	return watched.Failed() != before || exited && !r.skipped(t)
+}
+
+func (r *runner) skipped(t testing.TB) bool { return t.Skipped() || r.root.Skipped() }
+
+// forgetFailure clears the flag of a failed test, and reports whether it could. Package testing has no other way to
+// notice a second call of t.Error.
+func forgetFailure(t testing.TB) bool {
+	mu, failed := privateField[sync.RWMutex](t, "mu"), privateField[bool](t, "failed")
+	if mu == nil || failed == nil {
+		return false
+	}
+	mu.Lock()
+	defer mu.Unlock()
+	*failed = false
+	return true
+}
+
+// privateField follows the names of fields from a pointer to a struct; nil if they do not lead to a V.
+func privateField[V any](from any, names ...string) *V {
+	v := reflect.ValueOf(from)
+	for _, name := range names {
+		for v.Kind() == reflect.Pointer || v.Kind() == reflect.Interface {
+			v = v.Elem()
+		}
+		if v.Kind() != reflect.Struct {
+			return nil
+		}
+		v = v.FieldByName(name)
+	}
+	if !v.CanAddr() || v.Type() != reflect.TypeFor[V]() {
+		return nil
+	}
+	return (*V)(v.Addr().UnsafePointer())
+}
+
+// apart calls f in a goroutine of its own, and reports whether the test has ended that, as t.Fatal does. A panic with
+// which rapid ends a check goes on in the caller.
+func apart(f func()) (exited bool) {
+	done := make(chan any)
+	exited = true
+	go func() {
+		defer func() {
+			signal := recover()
+			if signal != nil && !sim.EndsTest(signal) {
+				panic(signal)
+			}
+			done <- signal
+		}()
+		f()
+		exited = false
+	}()
+	if signal := <-done; signal != nil {
+		panic(signal)
+	}
+	return exited
+}

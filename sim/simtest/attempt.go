@@ -1,0 +1,102 @@
+package simtest
+
+import (
+	"fmt"
+	"testing"
+
+	"distsim/faults"
+	"distsim/internal/hunt"
+	"distsim/sim/run"
+)
+
+// attempt is a plan to run for a job, and what to say of it beside the report.
+type attempt struct {
+	job      hunt.Job
+	plan     faults.Plan
+	parallel bool                  // other runs are made at the same time
+	whole    bool                  // tell the whole story, with a transcript
+	tell     func(*Outcome) string // of a failure: how to repeat it; nil: it is saved and shrunk
+	blame    func(error) error     // gives an error its place in the plan's file; nil: there is none
+}
+
+// try runs a plan as all that a subtest does, and reports a failure. It returns the outcome if the run has passed.
+func (r *runner) try(t testing.TB, a attempt) (passed *Outcome) {
+	t.Helper()
+	o, standing, err := r.judge(t, a)
+	if err != nil && a.blame != nil {
+		err = a.blame(err)
+	}
+	switch {
+	case err != nil:
+		fatalf(t, "simtest: %v", err)
+	case standing == hunt.IsPassed:
+		return o
+	case standing == hunt.IsKnown:
+		logf(t, "fails with a known cause: %s", o.symptoms()[0].Narrow)
+	case standing == hunt.IsUndecided:
+		logf(t, "is counted as undecided: %v", o.Findings[0])
+	case standing == hunt.IsCounted:
+		t.Skip(printable("fails, and is counted under its cause: %s", o.fresh[0]))
+	default:
+		r.report(t, o, a)
+	}
+	return nil
+}
+
+// judge runs a plan, records it if it fails, and enters it in the hunt. The outcome is nil if the test has skipped the run.
+func (r *runner) judge(t testing.TB, a attempt) (*Outcome, hunt.Standing, error) {
+	t.Helper()
+	tr, err := r.execute(t, a, run.Options{Records: a.whole, Cells: r.control(a)})
+	r.skipUnsupported(t, err)
+	isSeed := a.job.Kind == hunt.Seeds
+	if r.skipped(t) && isSeed {
+		r.seen.skip()
+	}
+	if r.skipped(t) && a.whole {
+		say(t, fmt.Sprintf("simtest: %s was skipped, so nothing was checked\n", t.Name()))
+	}
+	if err != nil || r.skipped(t) {
+		return nil, hunt.IsPassed, err
+	}
+	o := tr.outcome()
+	if o == nil { // the test has ended itself before its world was complete
+		t.FailNow()
+	}
+	if isSeed {
+		r.seen.enter(o)
+	}
+	onlyCounted := isSeed && hunt.OutOfBudget(o.Result) && !o.Result.Verdict().Broken()
+	if o.Failed() && !onlyCounted && r.failsTest(t, a, func() { o = r.chooseFailure(o.recorded(tr), tr, a) }) {
+		o.troubled, o.asserted = true, true
+	}
+	return o, r.enter(o, a, false), nil
+}
+
+// execute runs a plan. The trial is nil if the test has ended itself before that.
+func (r *runner) execute(t testing.TB, a attempt, opt run.Options) (tr *trial, err error) {
+	asserted := r.failsTest(t, a, func() {
+		if tr, err = r.cfg.trial(a.plan, r.builder(t), opt); err == nil {
+			r.warnOfControl()
+			err = tr.Run()
+		}
+	})
+	if asserted && tr != nil { // its run is not repeated to record it, or the test would say everything twice
+		tr.told, tr.asserted = true, true
+		tr.Find(r.failedItself(t))
+	}
+	return tr, err
+}
+
+// report fails the test with a failed run.
+func (r *runner) report(t testing.TB, o *Outcome, a attempt) {
+	t.Helper()
+	if !o.asserted {
+		o.again = r.repeater(t)
+	}
+	if a.tell == nil {
+		a.tell = func(o *Outcome) string { return r.withSmall(t, o, "") }
+	}
+	told := a.tell(o) // which may find out why it failed
+	r.reported(o)
+	errorf(t, "%s%s%s", o.report(a.whole), told, r.knownNote(o))
+}

@@ -1,0 +1,136 @@
+package simtest
+
+import (
+	"cmp"
+	"fmt"
+	"testing"
+	"time"
+
+	"distsim/internal/advice"
+	"distsim/internal/cause"
+	"distsim/internal/guests"
+	"distsim/internal/hunt"
+)
+
+const progressEvery = 15 * time.Second // of wall time
+
+// progress is a line for a hunt that has said nothing for a while, or "".
+func (r *runner) progress() string {
+	b := r.hunt.Budget
+	if b == nil || b.Last.Sub(cmp.Or(r.told, b.Began)) < progressEvery {
+		return ""
+	}
+	r.told = b.Last
+	return fmt.Sprintf("simtest: %s: %s in %s so far (%v)\n", r.site.test, r.found(), r.runs(), b.Last.Sub(b.Began).Round(time.Second))
+}
+
+// found is what the hunt has found so far.
+func (r *runner) found() string {
+	switch {
+	case len(r.hunt.Groups.All) > 0:
+		return count(len(r.hunt.Groups.All), "new cause")
+	case r.hunt.Known.Seen():
+		return "only known failures"
+	case len(r.seen.seen) > 0:
+		return count(len(r.seen.seen), "expected violation")
+	}
+	return "no violations"
+}
+
+// runs names those so far.
+func (r *runner) runs() (text string) {
+	switch o := r.order; {
+	case r.hunt.Drawn:
+		return count(r.seen.coverage.Runs, "plan")
+	case r.last == o.from:
+		text = fmt.Sprintf("seed %d", r.last)
+	case o.shard.IsValid():
+		text = fmt.Sprintf("shard %v of seeds %d-%d", o.shard, o.from, r.last)
+	default:
+		text = fmt.Sprintf("seeds %d-%d", o.from, r.last)
+	}
+	if r.order.noFaults {
+		text += " without faults"
+	}
+	return text
+}
+
+// sum gives the verdict on all runs together, and says what they have covered, also without -v.
+func (r *runner) sum(t *testing.T) {
+	t.Helper()
+	o, started := r.order, r.started.Load()
+	if started == 0 && selectsCause() {
+		t.Fatal("simtest: -run cannot select a cause, which only the seeds can find; run the whole test, or the replay command of the failure")
+	}
+	offered := started
+	if !r.hunt.Drawn {
+		offered = 1 + (r.last-o.from)/o.shard.Step()
+	}
+	r.noteEnding(t)
+	sweep := r.hunt.End(r.seen.sweep(r.cfg.Judge))
+	sweep.Unseen = len(r.seen.declared) > 0 && len(r.seen.seen) == 0 && offered > 1 && !r.sample
+	sweep.OneSeedCounts = o.noFaults || !o.chosen && offered == 1 && !r.hunt.Drawn
+	if sweep.Failed {
+		t.Fail()
+	} else {
+		r.seen.fail(t, sweep, r.runs())
+	}
+	r.keepWarnings(t)
+	summary := r.seen.covered(r.cfg)
+	if sweep.Undecided.Count > 0 {
+		summary += labelledLines("undecided", []string{sweep.Undecided.Describe(sweep.Ran)})
+	}
+	if !t.Failed() {
+		summary += r.gaps(t, offered > 1) + r.fewChecks()
+	}
+	lines := cause.Summary(sweep.Tallies, started-uint64(r.seen.skipped))
+	if testing.Verbose() {
+		lines = append(lines, r.seen.coverage.Attempts.Lines()...)
+	}
+	for _, line := range lines {
+		summary += "  " + line + "\n"
+	}
+	if testing.Verbose() && guests.Linked && r.discards.Count() > 0 {
+		summary += r.discards.String() + "\n"
+	}
+	say(t, fmt.Sprintf("simtest: %s: %s\n%s", r.site.test, r.verdict(t.Failed(), offered), summary))
+}
+
+// verdict is the first line of the summary.
+func (r *runner) verdict(failed bool, offered uint64) string {
+	text := "PASS, " + r.found() + " in " + r.runs()
+	if failed {
+		text = "FAIL (see above) after " + r.runs()
+	}
+	if r.seen.StoppedBy != "" {
+		text += " (" + r.seen.StoppedBy + ")"
+	}
+	if started := r.started.Load(); started < offered && !failed {
+		text += fmt.Sprintf(" (go test selected %d of them)", started)
+	}
+	if r.seen.skipped > 0 {
+		text += fmt.Sprintf(" (the test skipped %d of them)", r.seen.skipped)
+	}
+	return text
+}
+
+// noteEnding says which limit has ended the seeds. Those that fit into the default budget count as all seeds of the test,
+// for the required coverage. Seeds that the user has asked for must all run.
+func (r *runner) noteEnding(t testing.TB) {
+	t.Helper()
+	why, limits := r.hunt.Ending, r.hunt.Limits
+	switch {
+	case why == hunt.BudgetSpent:
+		r.seen.StoppedBy = r.hunt.StoppedBy() + advice.RunMoreSeeds.After("; ", r.cfg.audience)
+	case why != hunt.DeadlineNear:
+	case limits.CPU.Time > 0 || limits.For > 0 || len(r.hunt.Groups.All) > 0:
+		r.seen.StoppedBy = "stopped in time for go test's -timeout"
+	default:
+		errorf(t, "simtest: go test's timeout leaves no time for all of seeds %d-%d; raise its -timeout flag, or run fewer seeds", r.order.from, r.order.to)
+	}
+	for i := range r.seen.coverage.Demands {
+		if d := &r.seen.coverage.Demands[i]; why == hunt.BudgetSpent && limits.CPU.Default && d.Enough == standardSeeds {
+			d.Enough = d.Runs
+		}
+	}
+}

@@ -1,0 +1,36 @@
+package simtest
+
+import (
+	"os"
+	"strconv"
+	"testing"
+
+	"distsim/checker"
+	"distsim/sim/history"
+)
+
+func init() {
+	cfg, runs := calm(), 0
+	cfg.Seeds, cfg.Repeat = 100, -1
+	cfg.Judge = func([]history.Op) ([]checker.Result, error) {
+		every, _ := strconv.Atoi(os.Getenv("EVERY"))
+		r := checker.Result{Property: "hard", Verdict: checker.Holds}
+		runs++
+		if runs%every == 0 || runs > 100 { // the latter are reruns
+			r.Verdict, r.Detail = checker.Unknown, "out of steps"
+		}
+		return []checker.Result{r.WithRetry(func(checker.Budget) checker.Result { return r })}, nil
+	}
+	systems["hard to check"] = system{cfg: cfg, build: serve(durable)}
+	systems["hard to check under any plan"] = system{cfg: cfg, build: serve(durable), check: true}
+}
+
+func TestOnlyAFewRunsMayBeUndecided(t *testing.T) {
+	newModule(t).passes(t, "hard to check", "EVERY=40", "2 of 100 runs exceeded a checker's budget (seed 40, 80)")
+	newModule(t).fails(t, "hard to check", "EVERY=1 SIM_SEED=3", "hard inconclusive", "seed-3.yaml")
+	for _, system := range []string{"hard to check", "hard to check under any plan"} {
+		newModule(t).passes(t, system, "EVERY=20 RAPID_SEED=1", "5 of 100 runs")
+		newModule(t).fails(t, system, "EVERY=16 RAPID_SEED=1", "6 of 100 runs", "hard inconclusive", "replay:")
+		newModule(t).fails(t, system, "EVERY=1 RAPID_SEED=1", "20 of 20 runs")
+	}
+}
