@@ -8,8 +8,8 @@ import (
 
 func TestVerdicts(t *testing.T) {
 	noSuccess := run.Coverage{Runs: 2, Operations: 4, NeedsSuccess: true, Outcomes: &run.Outcomes{Failed: 4}}
-	plan := func(result string) *Totals {
-		return &Totals{Plans: []SavedPlan{{Result: PlanPassed}, {Result: result}}}
+	plan := func(result string) []SavedPlan {
+		return []SavedPlan{{Result: PlanPassed}, {Result: result}}
 	}
 	for name, c := range map[string]struct {
 		sweep Sweep
@@ -26,9 +26,9 @@ func TestVerdicts(t *testing.T) {
 		"no operation for a checker":     {Sweep{Ran: 2, Checker: true}, Vacuous, 1},
 		"no fault was needed":            {Sweep{Ran: 1, Failed: true, Totals: &Totals{WithoutFaults: true}}, WithoutFaults, 1},
 		"no expected violation":          {Sweep{Ran: 2, Unseen: true}, NeverViolated, 1},
-		"a saved plan fails":             {Sweep{Totals: plan(PlanFailed)}, PlanFails, 1},
-		"a saved plan is undecided":      {Sweep{Ran: 2, Totals: plan(PlanInconclusive)}, PlanUndecided, 3},
-		"a saved plan is known":          {Sweep{Ran: 2, Totals: plan(PlanKnown)}, NoViolations, 0},
+		"a saved plan fails":             {Sweep{Plans: plan(PlanFailed)}, PlanFails, 1},
+		"a saved plan is undecided":      {Sweep{Ran: 2, Plans: plan(PlanInconclusive)}, PlanUndecided, 3},
+		"a saved plan is known":          {Sweep{Ran: 2, Plans: plan(PlanKnown)}, NoViolations, 0},
 		"no seed":                        {Sweep{}, NoSeeds, 3},
 	} {
 		if got := c.sweep.Verdict(); got != c.want || got.Exit() != c.exit {

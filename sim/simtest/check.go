@@ -122,6 +122,7 @@ func (h *search) drawPlans(t *testing.T, property func(*rapid.T)) {
 			rapid.Check(t, limited)
 		}
 	})
+	must(t, h.aborted)
 	if h.failing != nil {
 		h.reportFailure(t, h.failing, func(o *Outcome, note string) string { return h.withSmall(t, o, note) })
 	}
@@ -130,11 +131,19 @@ func (h *search) drawPlans(t *testing.T, property func(*rapid.T)) {
 	}
 }
 
+// abortOn ends rapid's subtest for an error, if there is one, that no smaller check would explain.
+func (h *search) abortOn(err error) {
+	if err != nil {
+		h.aborted = err
+		h.t.FailNow()
+	}
+}
+
 // isOver does what is due between two checks, and reports whether the hunt wants no more.
 func (h *search) isOver(t *testing.T) bool {
 	t.Helper()
 	if h.hunt.RepeatIsDue() {
-		h.retrace(t)
+		h.abortOn(h.retrace(t))
 	}
 	h.announceCauses()
 	if line := h.progress(); line != "" {

@@ -104,7 +104,7 @@ func (f *finds) tryFuzzed(t *testing.T, plan faults.Plan) {
 		t.FailNow()
 	}
 	if f.hunt.RepeatIsDue() {
-		f.retrace(t)
+		must(t, f.retrace(t))
 	}
 	if u, ran := f.hunt.Undecided, f.started.Load(); u.AreTooMany(max(ran, defaultSeeds)) {
 		fatalf(t, "simtest: inconclusive: %s", u.Describe(ran))

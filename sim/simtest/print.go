@@ -43,3 +43,11 @@ func say(t testing.TB, text string) {
 	}
 	fmt.Print(printable("%s", text))
 }
+
+// must ends the test with an error, if there is one.
+func must(t T, err error) {
+	t.Helper()
+	if err != nil {
+		fatalf(t, "simtest: %v", err)
+	}
+}

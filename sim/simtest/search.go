@@ -29,7 +29,8 @@ type search struct {
 	known   map[string]*failure // by the name of the case, as rapid asks again; nil: it passed
 	final   *failure            // it cannot be repeated, as it hangs or has failed the test, so there are no further runs
 
-	violated bool // the latest run has a violation, if only a known one
+	aborted  error // see abortOn
+	violated bool  // the latest run has a violation, if only a known one
 }
 
 // failure is a case that has failed.
@@ -98,9 +99,10 @@ func (h *search) run(t T, plan faults.Plan) *failure {
 	h.started.Add(1)
 	h.latest = plan
 	o, standing, err := h.judge(h.t, attempt{job: hunt.Job{Kind: hunt.Seeds}, plan: plan})
-	if err != nil {
-		fatalf(t, "simtest: %v", err)
+	if err != nil && h.draw != nil && h.cfg.input == nil {
+		h.abortOn(fmt.Errorf("%w (seed %d)", err, plan.Seed))
 	}
+	must(t, err)
 	h.violated = standing != hunt.IsPassed && standing != hunt.IsUndecided
 	if standing != hunt.IsReported {
 		return nil
