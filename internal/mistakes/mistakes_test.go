@@ -75,6 +75,7 @@ func TestWarnings(t *testing.T) {
 		{"same map", servers(1, func() sim.Node { return &counter{byKey: byKey} }), "counter.byKey outlives"},
 		{"same slice", servers(1, func() sim.Node { return &counter{slots: slots} }), "counter.slots outlives"},
 		{"same pointer in two nodes", servers(2, func() sim.Node { return &counter{ledger: shared} }), "servers share mistakes_test.ledger.total"},
+		{"shared on purpose", servers(2, func() sim.Node { return &recorded{same} }), ""},
 		{"own memory", servers(2, func() sim.Node { return &counter{slots: []int{1}, ledger: newLedger()} }), ""},
 		{"shared configuration", servers(2, func() sim.Node { return &counter{peers: peers} }), ""},
 		{"package variable", ticking(keepsInPackage), "variable saved @"},

@@ -74,6 +74,10 @@ func (l *ledger) add() {
 	l.total[len(l.total)] = true
 }
 
+type recorded struct {
+	*counter `sim:"shared"`
+}
+
 type byValue struct{ n int }
 
 func (b byValue) Step(env *sim.Env, _ sim.NodeID, _ sim.Message) {

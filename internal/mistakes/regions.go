@@ -66,7 +66,7 @@ func (w *walker) walk(v reflect.Value, f field) {
 			w.pointee(v.Elem(), f)
 		}
 	case reflect.Struct:
-		for i := range w.fieldsOf(v) {
+		for _, i := range w.fieldsOf(v) {
 			w.walk(v.Field(i), field{v.Type(), i})
 		}
 	case reflect.Array:
@@ -86,17 +86,18 @@ func (w *walker) walk(v reflect.Value, f field) {
 	}
 }
 
-// fieldsOf is how many fields of a struct may be read.
-func (w *walker) fieldsOf(v reflect.Value) int {
-	if t := traitsOf(v.Type()); t.opaque || t.locked && w.skipLocked {
-		return 0
+// fieldsOf lists the fields of a struct that are looked at.
+func (w *walker) fieldsOf(v reflect.Value) []int {
+	t := traitsOf(v.Type())
+	if t.opaque || t.locked && w.skipLocked {
+		return nil
 	}
-	return v.NumField()
+	return t.fields
 }
 
 func (w *walker) pointee(v reflect.Value, f field) {
 	if v.Kind() == reflect.Struct {
-		for i := range w.fieldsOf(v) {
+		for _, i := range w.fieldsOf(v) {
 			w.pointee(v.Field(i), field{v.Type(), i})
 		}
 	} else if w.add(region{span{v.UnsafeAddr(), v.Type().Size()}, f, v, false}) {
@@ -194,6 +195,8 @@ type traits struct {
 	opaque bool // it is a library's struct with private fields, which may be caches or belong to other goroutines
 	locked bool // it is a struct with a mutex
 	refers bool // its values may refer to regions
+
+	fields []int // of a struct, without those that are tagged as shared on purpose
 }
 
 var knownTraits sync.Map // by reflect.Type
@@ -214,6 +217,9 @@ func traitsOf(t reflect.Type) traits {
 			x.opaque = x.opaque || !readable && !f.IsExported() || strings.HasPrefix(f.Type.PkgPath(), "google.golang.org/protobuf/")
 			x.locked = x.locked || strings.HasSuffix(f.Type.String(), "Mutex")
 			x.refers = x.refers || traitsOf(f.Type).refers
+			if f.Tag.Get("sim") != "shared" {
+				x.fields = append(x.fields, f.Index[0])
+			}
 		}
 	}
 	knownTraits.Store(t, x)
