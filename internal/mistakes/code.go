@@ -26,7 +26,7 @@ func isUsers(node any) bool {
 
 var reports sync.Map // *source.Report, by a hash of what was scanned
 
-func (w *Watch) readCode(node any, build func() sim.Node, server bool) {
+func (w *Watch) readCode(node any, build func() sim.Node, server bool) (goroutines bool) {
 	roots := appendRoots(make([]source.Root, 0, 8), reflect.ValueOf(node), 0)
 	var constructor uintptr
 	if reflect.TypeOf(node).Kind() != reflect.Func {
@@ -46,6 +46,7 @@ func (w *Watch) readCode(node any, build func() sim.Node, server bool) {
 	for _, text := range report.Warnings {
 		w.warn(text)
 	}
+	return report.Goroutines
 }
 
 // appendRoots adds the types and functions in a node. It reads through the node's own pointer only,

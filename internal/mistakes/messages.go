@@ -29,7 +29,7 @@ type parcel struct {
 const (
 	mostParcels   = 32
 	mostOfMessage = 16 // parcels
-	mostWork      = 100_000
+	mostWork      = 50_000
 )
 
 func (m *messages) done() bool { return m.Frozen != "" || m.work > mostWork || m.goroutines }

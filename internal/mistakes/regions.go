@@ -3,6 +3,7 @@ package mistakes
 import (
 	"hash/maphash"
 	"math"
+	"math/bits"
 	"reflect"
 	"strings"
 	"sync"
@@ -144,7 +145,11 @@ func (r region) digest() (sum uint64) {
 
 var hashSeed = maphash.MakeSeed()
 
-func mix(a, b uint64) uint64 { return maphash.Comparable(hashSeed, [2]uint64{a, b}) }
+func mix(a, b uint64) uint64 {
+	const odd = 0x9e3779b97f4a7c15
+	hi, lo := bits.Mul64((a+1)*odd^b, odd)
+	return hi ^ lo
+}
 
 func digest(v reflect.Value) (sum uint64) {
 	switch {

@@ -28,12 +28,12 @@ const (
 	Messages
 )
 
-// DepthOf is that of a seed's first run. The shares keep the cost of a test within about one percent.
+// DepthOf is that of a seed's first run. The shares are prime, so that they meet every recipe.
 func DepthOf(seed uint64) Depth {
 	switch {
-	case seed%512 == 4:
+	case seed%509 == 4:
 		return Messages
-	case seed%16 == 1 || seed < 8:
+	case seed%7 == 1 || seed < 8:
 		return Memory
 	}
 	return Code
@@ -60,25 +60,23 @@ type Watch struct {
 }
 
 // Boot takes a new node, or the function of a Proc, before its first step. Build has made it; it is nil for a part.
-// Boot reports whether the run's nodes may start goroutines.
+// Boot reports whether the node may start goroutines.
 func (w *Watch) Boot(id sim.NodeID, node any, build func() sim.Node) (goroutines bool) {
-	if !isUsers(node) {
-		return w.goroutines
+	first := w.World.Incarnation(id) == 1
+	if !first && w.Depth == Code && !w.goroutines || !isUsers(node) {
+		return false
 	}
 	if w.Depth >= Messages {
 		w.World.Internals().Observe(&messages{Watch: w})
 	}
-	first := w.World.Incarnation(id) == 1
-	if first || w.Depth >= Memory {
-		w.readCode(node, build, id.IsServer())
-	}
+	goroutines = w.readCode(node, build, id.IsServer())
 	if id.IsServer() && build != nil {
 		if first {
 			w.Servers = append(w.Servers, node)
 		}
 		w.noteMemory(id, node, build)
 	}
-	return w.goroutines
+	return goroutines
 }
 
 func (w *Watch) warn(text string) {
