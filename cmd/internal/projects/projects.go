@@ -11,3 +11,6 @@ type Opener func(params scenarios.Values) (*scenarios.Scenario, error)
 
 // Default serves a program that calls cli.Extend, which sets it, and gives package work no Opener. Release c163ccf7 allowed that.
 var Default Opener
+
+// TestPrefix begins the name of the scenario of a go test: go-test/PACKAGE.TEST.
+const TestPrefix = "go-test/"

@@ -54,7 +54,6 @@ Exit status: 0 written, whatever the verdict, 2 usage error, 130 interrupted.`,
 					return err
 				}
 			}
-			f.needs = subject.Values.If(format.Values)
 			file, err := a.picked(cmd, args, &f.pickFlags)
 			if err != nil {
 				return err
@@ -62,6 +61,11 @@ Exit status: 0 written, whatever the verdict, 2 usage error, 130 interrupted.`,
 			run, err := file.Run(scenarios.Options{Records: true})
 			if err != nil {
 				return err
+			}
+			if format.Values {
+				if err := file.FetchValues(run.Result); err != nil {
+					return in("--format "+format.Name, err)
+				}
 			}
 			if format.Name == "jepsen" && !cmd.Flags().Changed("key") {
 				a.noteKeys(run)

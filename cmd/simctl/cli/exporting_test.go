@@ -74,7 +74,6 @@ func TestExportRefusesBadInputFirst(t *testing.T) {
 	}
 }
 
-// Operations of a go test are texts in simctl.
 func TestExportOfAGoTest(t *testing.T) {
 	testlevel.Costly(t)
 	if testing.Short() {
@@ -98,8 +97,14 @@ func TestExportOfAGoTest(t *testing.T) {
 	if r := inModule(t, "").run("export", plans[0], "--format", "porcupine"); r.code != 0 || !strings.Contains(r.stdout, `"Description":"c1#1 write(1)`) {
 		t.Errorf("porcupine: exit %d, want a page with write(1)\n%s", r.code, r.stderr)
 	}
-	if r := inModule(t, "").run("export", "--test", test, "--format", "jepsen"); r.code != 2 || !strings.Contains(r.stderr, "a go test sends them to simctl as text") {
-		t.Errorf("jepsen: exit %d\n%s", r.code, r.stderr)
+	file := filepath.Join(out, "history")
+	for _, command := range [][]string{{"export", plans[0], "--format", "jepsen", "-o", file}, {"replay", plans[0], "--history", file}} {
+		if r := inModule(t, "").run(command...); r.code != 0 {
+			t.Fatalf("%v: exit %d\n%s", command, r.code, r.stderr)
+		}
+		if r := inModule(t, "").run("check", file, "--initial", "0"); r.code != 1 || !strings.Contains(r.stdout, "read") {
+			t.Errorf("check after %v: exit %d, want the wrong read\n%s%s", command, r.code, r.stdout, r.stderr)
+		}
 	}
 }
 

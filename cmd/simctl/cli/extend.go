@@ -39,6 +39,12 @@ func (k Kit) Projects() projects.Opener {
 	}
 }
 
+// GoTest builds and starts the go test PACKAGE.TEST of the working directory, for so many parallel runs. The digest is
+// equal for copies of its sources that the same toolchain compiles, wherever they are.
+func (k Kit) GoTest(ctx context.Context, name string, parallel int) (_ *scenarios.Scenario, digest string, _ error) {
+	return k.a.env.FleetTest(ctx, name, parallel)
+}
+
 // Hunt is simctl's hunt command. prepare gives each hunt a Crew, which must keep its own journal.
 func (k Kit) Hunt(prepare func(context.Context, *scenarios.Hunt) error) *cobra.Command {
 	cmd := k.a.huntCommand(subject.Fleet, func(ctx context.Context, s *subject.Subject, h *scenarios.Hunt, f *huntFlags) error {
@@ -56,7 +62,7 @@ func (k Kit) Hunt(prepare func(context.Context, *scenarios.Hunt) error) *cobra.C
 		}
 		return k.chase(ctx, f.finds(s, h), f, prepare)
 	})
-	for _, name := range []string{"resume", "test", "cpu-time", "shard"} {
+	for _, name := range []string{"resume", "cpu-time", "shard"} {
 		cmd.Flags().Lookup(name).Hidden = true
 	}
 	return cmd

@@ -66,7 +66,6 @@ section, 0 and 1 are as for 'simctl run'. 2 usage error, 3 inconclusive, 130 int
 			if f.history, err = a.openSide("--history", "raft-57.jsonl", f.ops, f.json, cmd.Flags().Changed("history")); err != nil {
 				return err
 			}
-			f.needs = subject.History.If(f.history != nil)
 			file, err := a.picked(cmd, args, &f.pickFlags)
 			if err != nil {
 				return err
@@ -125,7 +124,7 @@ func (a *app) retell(file *subject.Plan, stop *sim.Breakpoint, f *replayFlags) e
 	if err := failure.SavePage(f.page, file.Subject, run); err != nil {
 		return in("--html", err)
 	}
-	if err := saveHistory(f.history, run); err != nil {
+	if err := saveHistory(f.history, file.Subject, run); err != nil {
 		return in("--history", err)
 	}
 	doc := asExpected(run, file.Plan.Expect)

@@ -167,7 +167,7 @@ func (a *app) runOnce(name string, f *runFlags) error {
 	if err := saveRun(out, run); err != nil {
 		return in("--out", err)
 	}
-	if err := saveHistory(history, run); err != nil {
+	if err := saveHistory(history, plan.Subject, run); err != nil {
 		return in("--history", err)
 	}
 	a.noteExpectation(plan)
@@ -198,7 +198,7 @@ func (a *app) noteExpectation(file *subject.Plan) {
 // request is the plan that the flags ask for. A plan file is for any scenario if none is
 // named.
 func (a *app) request(name string, f *runFlags) (*subject.Plan, error) {
-	file, err := a.env.Open(a.ctx, subject.Ref{File: f.plan, Name: name, Seed: uint64(f.seed), Set: scenarios.Values(f.set), Needs: subject.History.If(f.opsAsked)})
+	file, err := a.env.Open(a.ctx, subject.Ref{File: f.plan, Name: name, Seed: uint64(f.seed), Set: scenarios.Values(f.set)})
 	if err != nil || f.plan == "" || name == "" || file.Scenario.Name == name {
 		return file, err
 	}

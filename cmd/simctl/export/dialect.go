@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"distsim/checker/spec"
+	"distsim/internal/historypage"
 	workloads "distsim/internal/jepsen"
 	"distsim/nodes/snowflake"
 	"distsim/sim/history"
@@ -24,26 +25,20 @@ func dialectOf(h []history.Op) dialect {
 		return !slices.ContainsFunc(h, func(o history.Op) bool { return !fits(&o) })
 	}
 	switch {
-	case all(isOf[ops.Op, ops.Result]):
+	case all(historypage.IsOf[ops.Op, ops.Result]):
 		return ofMap
-	case all(isOf[ops.Transaction, ops.Settlement]):
+	case all(historypage.IsOf[ops.Transaction, ops.Settlement]):
 		return ofBank(accounts(h))
 	case all(func(o *history.Op) bool { a, ok := o.Input.(snowflake.Ask); return ok && a.N == 1 }):
 		return ofIDs
 	case all(func(o *history.Op) bool { _, ok := registerOf(o); return ok }):
 		return ofRegister
-	case all(isOf[spec.MutexOp, spec.Done]):
+	case all(historypage.IsOf[spec.MutexOp, spec.Done]):
 		return ofMutex
 	case workloads.Spells(h):
 		return ofWorkload
 	}
 	return inWords
-}
-
-func isOf[I, O any](o *history.Op) bool {
-	_, asked := o.Input.(I)
-	_, heard := o.Output.(O)
-	return asked && (heard || o.Outcome != history.OK)
 }
 
 // ofMap has Jepsen's independent keys: [key value].

@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"io"
 
+	"distsim/internal/historypage"
 	"distsim/sim/run/page"
 )
 
@@ -16,7 +17,7 @@ type Format struct {
 	Shows string // what it is for, in a few words
 
 	// Values says that the format needs the values of operations. Those of a run in another
-	// process are texts.
+	// process are texts, until remote.Host.Values is called.
 	Values bool
 
 	write func(w io.Writer, r *Run) error
@@ -45,3 +46,5 @@ func (f Format) Write(w io.Writer, r *Run) error {
 }
 
 func wholePage(w io.Writer, r *Run) error { return page.Write(w, *r) }
+
+func porcupinePage(w io.Writer, r *Run) error { return historypage.Write(w, r.Result) }

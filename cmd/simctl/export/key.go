@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"distsim/internal/historypage"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 	"distsim/sim/transcript/phrase"
@@ -32,7 +33,7 @@ func onKey(h []history.Op, key string) (one []history.Op, err error) {
 	for _, o := range h {
 		op, _ := o.Input.(ops.Op)
 		switch {
-		case !isOf[ops.Op, ops.Result](&o):
+		case !historypage.IsOf[ops.Op, ops.Result](&o):
 			return nil, errors.New("--key needs a key-value store whose reads return one value")
 		case op.Key != key:
 			keys = append(keys, op.Key)

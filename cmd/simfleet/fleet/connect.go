@@ -65,6 +65,7 @@ func (f *fleet) connect(ctx context.Context, n need) (err error) {
 	if f.build, err = work.Build(); err != nil {
 		return err
 	}
+	f.build += f.testBuild
 	if f.server.URLs != "" {
 		f.broker, err = f.server.Connect(ctx, f.Note)
 		return err

@@ -5,7 +5,7 @@
 // Hunts take the flags and print the reports of simctl's. Package work says how they are divided.
 //
 // Contents: fleet.go the commands · connect.go which server · hunt.go hunt, resume, results ·
-// worker.go worker · status.go status, stop, forget.
+// worker.go worker · gotest.go --test · status.go status, stop, forget.
 //
 // # What it stores
 //
@@ -43,6 +43,7 @@
 //
 //   - a worker is killed or freezes: after --lease (30 s) without a heartbeat, another worker gets its range
 //   - a worker gets SIGTERM: it returns its range at once
+//   - the process of a go test dies: its worker returns the range and exits with 2, and counts as one that died
 //   - a range runs twice: the trace hashes are compared; if they differ, the hunt reports that seed and exits with 1
 //   - two workers die on a range: the next worker runs it alone, so that no other range is blamed
 //   - five workers die on a range: the hunt reports it and exits with 1; `resume` allows five more attempts
@@ -63,7 +64,8 @@
 //
 // # Limits
 //
-//   - --test is refused, because workers cannot build a go test.
+//   - A worker runs one go test. Its build covers the compiled and embedded files and the version of Go, but no flags of
+//     the go command, environment variables, or files that the test reads.
 //   - With --for, no range starts once the time is up. Running ones get a lease and two minutes to finish; then the hunt
 //     exits with 2.
 //   - Hunts of one build share a queue and its --lease, without priorities. A build has at most 65,536 worker threads; the

@@ -31,6 +31,7 @@ func TestMain(m *testing.M) {
 	all := append(scenarios.All(), dice())
 	switch os.Getenv("FLEET_TEST_PROGRAM") {
 	case "simfleet":
+		os.Setenv("FLEET_TEST_PID", fmt.Sprint(os.Getpid()))
 		os.Exit(fleet.Main(all...))
 	case "simctl":
 		os.Exit(cli.Main(all...))

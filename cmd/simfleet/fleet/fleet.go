@@ -21,6 +21,9 @@ type fleet struct {
 	store, build string
 	broker       *broker.Broker // nil until a command connects
 	alone        bool           // the server is in this process
+
+	test      string // PACKAGE.TEST; "": none
+	testBuild string // what it adds to the name of the build
 }
 
 // Main runs the command that os.Args asks for, and returns its exit code.

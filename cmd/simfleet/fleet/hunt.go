@@ -20,6 +20,10 @@ func (f *fleet) hunt() *cobra.Command {
 	cmd = f.Hunt(func(ctx context.Context, h *scenarios.Hunt) error {
 		lanes, lease, err := f.crewFlags(cmd)
 		if err == nil {
+			f.test = testOf(h.Scenario.Name)
+			err = f.openTest(ctx, lanes)
+		}
+		if err == nil {
 			err = f.connect(ctx, toBegin)
 		}
 		if err == nil {
@@ -28,13 +32,16 @@ func (f *fleet) hunt() *cobra.Command {
 		return err
 	})
 	cmd.Flags().Lookup("shape").Usage = "parameters not given by --set: drawn (randomized for each seed) or default; a plan file implies default"
-	cmd.Use, cmd.Short = "hunt SCENARIO | hunt FILE", "Run many seeds on distributed workers until one fails"
+	cmd.Use, cmd.Short = "hunt SCENARIO | hunt FILE | hunt --test PACKAGE.TEST", "Run many seeds on distributed workers until one fails"
 	cmd.Long = `Hunt as 'simctl hunt' does, with the same report. Without --nats the server and
 the worker are in this process. With it, workers of the same build run the
 seeds; this process only distributes them, unless you also give -j.
 
+For a go test, start each worker with the same --test, in a copy of the sources.
+
 The server keeps all results: after Ctrl-C or a crash, use 'simfleet resume'.`
 	cmd.Example = `  simfleet hunt raft --seeds 1-100000
+  simfleet hunt --test ./store.TestRegister --for 1h --nats nats://hub
   simfleet hunt raft --for 8h --keep-going --nats nats://hub --creds me.creds`
 	return f.served(leased(cmd))
 }
@@ -44,17 +51,24 @@ func (f *fleet) resume() *cobra.Command {
 	cmd.Long = `Resume a stopped hunt, or take over a running one, and report the whole hunt.
 Use the build and the --nats or --store that it started with;
 'simfleet status' lists the IDs. Seeds that killed their workers are tried again.`
+	f.withTest(cmd, "the go test `PACKAGE.TEST`, if the hunt is of one")
 	return f.served(f.Report(cmd, func(ctx context.Context, id string) (*scenarios.Hunt, error) {
 		lanes, lease, err := f.crewFlags(cmd)
 		if err != nil {
 			return nil, err
 		}
+		if err := f.openTest(ctx, lanes); err != nil {
+			return nil, err
+		}
 		record, err := f.find(ctx, id, toResume)
+		if err == nil {
+			err = f.checkTest(record)
+		}
 		if err != nil {
 			return nil, err
 		}
 		if record.Build != f.build {
-			return nil, fmt.Errorf("hunt %s was started by build %s, but this is %s, whose runs may differ; resume it with the program that started it, or see its results with: %s",
+			return nil, fmt.Errorf("hunt %s was started by build %s, but this is %s, whose runs may differ; resume it with the program and sources that started it, or see its results with: %s",
 				record.ID, escape.Short(record.Build), f.build, f.again("results", record.ID))
 		}
 		h, err := record.OpenWith(f.scenarios, f.Projects())
@@ -72,12 +86,22 @@ reported as interrupted, with exit code 130.
 
 This also opens hunts of other builds. --declared and --html then work for seeds
 that still have the same trace, and --shrink for plans that still fail.`
+	f.withTest(cmd, "the hunt's go test `PACKAGE.TEST`, which --declared, --html and --shrink have to run")
 	return f.served(f.Report(cmd, func(ctx context.Context, id string) (*scenarios.Hunt, error) {
+		if err := f.openTest(ctx, 1); err != nil {
+			return nil, err
+		}
 		record, err := f.find(ctx, id, toLook)
+		if err == nil && f.test != "" {
+			err = f.checkTest(record)
+		}
 		if err != nil {
 			return nil, err
 		}
 		w := &work.Watcher{Broker: f.broker, Hunt: record, Projects: f.Projects(), Note: f.Note}
+		if f.checkTest(record) != nil {
+			return f.stored(cmd, w, "is of a go test, and without --test its sources are not compared")
+		}
 		if record.Build != f.build {
 			return f.stored(cmd, w, fmt.Sprintf("was run by build %s; this is %s", record.Build, f.build))
 		}
@@ -99,6 +123,9 @@ func (f *fleet) stored(cmd *cobra.Command, w *work.Watcher, why string) (*scenar
 		lacking := fmt.Sprintf("scenario %q, which this program lacks", w.Hunt.Scenario)
 		if w.Hunt.Scenario == projects.Scenario {
 			lacking = "the Compose project, which cannot be opened in this folder"
+		}
+		if test := testOf(w.Hunt.Scenario); test != "" {
+			lacking = "the go test, which needs --test " + escape.Line(test)
 		}
 		for _, name := range []string{"declared", "html", "shrink"} {
 			if flag := cmd.Flags().Lookup(name); flag.Value.String() != flag.DefValue {
@@ -144,7 +171,7 @@ func (f *fleet) watch(hunt *scenarios.Hunt, h *work.Hunt, lanes int, lease time.
 			err = context.Cause(ctx)
 		}
 		if h.State != work.Done {
-			f.Note(fmt.Sprintf("the server has %s of this hunt; resume with: %s", scenarios.Plural(h.Ran, "seed"), f.again("resume", h.ID)))
+			f.Note(fmt.Sprintf("the server has %s of this hunt; resume with: %s", scenarios.Plural(h.Ran, "seed"), f.resumeCommand(h)))
 		}
 		return err
 	}

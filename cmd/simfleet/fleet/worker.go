@@ -21,6 +21,9 @@ func (f *fleet) worker() *cobra.Command {
 		Long: `Run seeds for all hunts of this build, until Ctrl-C or SIGTERM; unfinished seeds
 then go to another worker immediately. A worker stores nothing on disk.
 
+With --test it builds that go test from the sources in this folder, once, and runs
+only its hunts. Their sources must be equal, so restart it after a change.
+
 Run it under a supervisor that restarts it: code under test can kill it, and it
 exits with code 2 after three runs that hang, or after two minutes without a
 server, including at startup.`,
@@ -28,7 +31,7 @@ server, including at startup.`,
 		RunE: func(cmd *cobra.Command, _ []string) error { return f.work(cmd) },
 	}))
 	cmd.Flags().Lookup("store").Hidden = true
-	return cmd
+	return f.withTest(cmd, "run only the hunts of the go test `PACKAGE.TEST`, such as ./store.TestRegister")
 }
 
 func (f *fleet) work(cmd *cobra.Command) error {
@@ -37,6 +40,9 @@ func (f *fleet) work(cmd *cobra.Command) error {
 	}
 	lanes, err := jobs(cmd)
 	if err != nil {
+		return err
+	}
+	if err := f.openTest(cmd.Context(), lanes); err != nil {
 		return err
 	}
 	f.server.Wait = true // workers are often started together with their servers
@@ -56,7 +62,7 @@ func (f *fleet) work(cmd *cobra.Command) error {
 func (f *fleet) newWorker(lanes int) *work.Worker {
 	host, _ := os.Hostname() // only for people to read
 	member := broker.Member{Name: fmt.Sprintf("%s:%d", host, os.Getpid()), Build: f.build, Lanes: lanes}
-	return &work.Worker{Member: member, Broker: f.broker, Scenarios: f.scenarios, Projects: f.Projects(), Note: f.Note}
+	return &work.Worker{Member: member, Broker: f.broker, Scenarios: f.scenarios, Projects: f.workerProjects(), Note: f.Note}
 }
 
 func withJobs(cmd *cobra.Command) *cobra.Command {

@@ -2,11 +2,13 @@ package work
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"time"
 
 	"distsim/cmd/simfleet/broker"
 	"distsim/scenarios"
+	"distsim/sim/run/remote"
 )
 
 const (
@@ -39,6 +41,9 @@ func (w *Worker) attempt(ctx context.Context, it *item) error {
 	if err = w.Broker.Put(ctx, tries, *lost+1); err == nil {
 		err = w.run(ctx, it, r)
 	}
+	if errors.Is(err, remote.ErrLost) {
+		return err
+	}
 	// This worker has survived. If it cannot say so, the count is one too high.
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), broker.MinLease)
 	defer cancel()
@@ -59,6 +64,8 @@ func (w *Worker) run(ctx context.Context, it *item, r result) error {
 	switch r.Took = time.Since(start); {
 	case ctx.Err() != nil:
 		return ctx.Err()
+	case errors.Is(err, remote.ErrLost):
+		return err
 	case err != nil:
 		r.Error = err.Error()
 		return w.write(ctx, it, r, nil)

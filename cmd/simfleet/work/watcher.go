@@ -192,7 +192,12 @@ func (w *Watcher) missWorkers(ctx context.Context) {
 	slices.Sort(builds)
 	text := "waiting for a worker of build " + w.Hunt.Build
 	if len(builds) > 0 {
-		text += "; the workers have " + strings.Join(slices.Compact(builds), ", ") + ", so deploy this binary to them"
+		text += "; the workers have " + strings.Join(slices.Compact(builds), ", ")
+	}
+	if test, ok := strings.CutPrefix(w.Hunt.Scenario, projects.TestPrefix); ok {
+		text += "; run this binary with 'worker --test " + test + "', in an equal copy of the sources and with the same version of Go"
+	} else if len(builds) > 0 {
+		text += ", so deploy this binary to them"
 	}
 	if err == nil && !slices.Contains(builds, w.Hunt.Build) && text != w.lacking {
 		w.lacking = text

@@ -14,6 +14,7 @@ import (
 	"distsim/cmd/internal/projects"
 	"distsim/cmd/simfleet/broker"
 	"distsim/scenarios"
+	"distsim/sim/run/remote"
 )
 
 const (
@@ -63,7 +64,9 @@ func (w *Worker) lane(ctx context.Context, queue *broker.Queue) error {
 		if err != nil {
 			return err
 		}
-		w.handle(ctx, lease)
+		if err := w.handle(ctx, lease); err != nil {
+			return err
+		}
 	}
 	return fmt.Errorf("%d runs hang and cannot be stopped from within this process; restart the worker", w.hangs.Load())
 }
@@ -72,12 +75,13 @@ func (w *Worker) lane(ctx context.Context, queue *broker.Queue) error {
 var errRoundOver = errors.New("the round is over")
 
 // handle settles a lease. What it tells the server may get lost: then the item comes again.
-func (w *Worker) handle(ctx context.Context, lease broker.Lease) {
+// It fails if this worker can run no further item.
+func (w *Worker) handle(ctx context.Context, lease broker.Lease) error {
 	it, err := parseItem(lease.Data())
 	if err != nil {
 		w.Note(fmt.Sprintf("dropped a message that is not a work item: %v", err))
 		_ = lease.Term()
-		return
+		return nil
 	}
 	working, stop := context.WithCancelCause(ctx)
 	var beats sync.WaitGroup
@@ -90,10 +94,14 @@ func (w *Worker) handle(ctx context.Context, lease broker.Lease) {
 		_ = lease.Ack()
 	case ctx.Err() != nil:
 		_ = lease.Nak()
+	case errors.Is(err, remote.ErrLost):
+		_ = lease.Nak()
+		return err
 	default:
 		_ = lease.NakWithDelay(broker.DefaultLease)
 		w.complain(ctx, it, err)
 	}
+	return nil
 }
 
 // complain tells the watcher, too. If only results cannot be stored, it would wait for ever.

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 
+	"distsim/internal/historypage"
 	"distsim/sim/run"
 )
 
@@ -11,7 +12,7 @@ import (
 func drawingOf(r *run.Result, err error) *reply {
 	var page bytes.Buffer
 	if err == nil {
-		err = r.Drawing.Write(&page)
+		err = historypage.Write(&page, r)
 	}
 	if err != nil {
 		return replyOf(nil, err)

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"encoding/gob"
+	"errors"
 	"fmt"
 	"net"
 	"os"
@@ -204,13 +205,16 @@ func (h *Host) ask(q *request) (*reply, error) {
 // real time of its runs.
 func (h *Host) CPUTime() time.Duration { return time.Duration(h.cpu.Load()) }
 
+// ErrLost is the error of a Host whose test has ended or does not respond. It runs no further plans.
+var ErrLost = errors.New("the test ended in the middle of a run")
+
 // lost says what became of a test that does not answer any more.
 func (h *Host) lost(err error) error {
 	select {
 	case <-h.ended:
-		return fmt.Errorf("the test ended in the middle of a run:\n%s", indented(h.output.String()))
+		return fmt.Errorf("%w:\n%s", ErrLost, indented(h.output.String()))
 	case <-time.After(grace):
-		return fmt.Errorf("the test does not respond: %w", err)
+		return fmt.Errorf("%w, or does not respond: %w", ErrLost, err)
 	}
 }
 

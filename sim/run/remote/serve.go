@@ -94,6 +94,9 @@ func (r *request) answer(decode Decode, s reduce.Subject) *reply {
 	if r.Rank != nil {
 		return r.Rank.answer(s, plan, r.Property)
 	}
+	if r.Values {
+		return r.valuesOf(s.Run(plan, r.options()))
+	}
 	if r.Draw {
 		return drawingOf(s.Run(plan, r.options()))
 	}

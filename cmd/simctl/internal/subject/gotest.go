@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 
+	"distsim/cmd/internal/projects"
 	"distsim/cmd/simctl/internal/revision"
 	"distsim/faults"
 	"distsim/internal/child"
@@ -23,7 +24,7 @@ import (
 )
 
 // TestPrefix begins the name of a system that a go test defines: go-test/PACKAGE.TEST.
-const TestPrefix = "go-test/"
+const TestPrefix = projects.TestPrefix
 
 // testName finds where the package ends and the test begins.
 var testName = lazyregexp.New(`\.(Test|Fuzz)`)
@@ -34,14 +35,14 @@ type goTest struct {
 	goPackage
 	test      string // TestRegister, or TestRegister/five_nodes
 	from, pkg string // the folder in which go runs, and the package as it is named there
+
+	host    *remote.Host
+	sources string // their digest before the build; only for a fleet
 }
 
 var goTestLacks = map[Feature]string{
 	Breakpoints: "a go test runs in another process; debug the test itself, with SIM_PLAN and SIM_BREAK",
-	History:     "--history: simctl cannot export the history of a go test; check it in the test",
-	Values:      "this --format needs the operations' typed values, but a go test sends them to simctl as text; use another format, such as jsonl",
 	Weakenings:  "simctl cannot weaken a go test; call simtest.Weaken in the test",
-	Fleet:       "other machines cannot run a go test; make its system a scenario of this program, or use 'simctl hunt'",
 }
 
 // goTest is PACKAGE.TEST, as go finds it from the current folder or from a plan that the test has written.
@@ -71,11 +72,18 @@ func (k *goTest) start(ctx context.Context) (err error) {
 	if err != nil {
 		return err
 	}
+	if k.s.needs&Fleet != 0 {
+		if k.sources, err = k.digest(ctx); err != nil {
+			return err
+		}
+		e.fleetTest = k
+	}
 	host, err := remote.StartWith(ctx, env, k.from, k.pkg, k.test)
 	if err != nil {
 		return err
 	}
 	e.hosts = append(e.hosts, host)
+	k.host = host
 	sc.Elsewhere, sc.SizesElsewhere, sc.RankElsewhere = host.Run, host.Sizes(), host.Rank
 	return nil
 }

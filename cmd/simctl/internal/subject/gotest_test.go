@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 	"testing/fstest"
+
+	"distsim/internal/testlevel"
 )
 
 func TestPackageAboveAPlan(t *testing.T) {
@@ -33,5 +35,35 @@ func TestHuntOfAGoTestRunsInItsFolder(t *testing.T) {
 	t.Chdir(k.dir)
 	if got := k.Hunt(""); got != command {
 		t.Errorf("got %s, want %s", got, command)
+	}
+}
+
+func TestDigestOfAGoTestCoversItsSources(t *testing.T) {
+	testlevel.Costly(t)
+	digest := func(changed string) string {
+		files := fstest.MapFS{
+			"go.mod":     {Data: []byte("module m\ngo 1.26\n")},
+			"a_test.go":  {Data: []byte("package m_test\nimport _ \"m/dep\"\n")},
+			"dep/dep.go": {Data: []byte("package dep\n")},
+			"notes.txt":  {},
+		}
+		if f := files[changed]; f != nil {
+			f.Data = append(f.Data, "var x int\n"...)
+		}
+		k := &goTest{from: t.TempDir(), pkg: ".", goPackage: goPackage{path: "m"}}
+		if err := os.CopyFS(k.from, files); err != nil {
+			t.Fatal(err)
+		}
+		sum, err := k.digest(t.Context())
+		if err != nil {
+			t.Fatal(err)
+		}
+		return sum
+	}
+	original := digest("")
+	for name, want := range map[string]bool{"notes.txt": false, "a_test.go": true, "dep/dep.go": true} {
+		if got := digest(name) != original; got != want {
+			t.Errorf("a copy with another %s differs: got %t, want %t", name, got, want)
+		}
 	}
 }

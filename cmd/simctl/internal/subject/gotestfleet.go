@@ -1,0 +1,116 @@
+package subject
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+
+	"distsim/faults"
+	"distsim/internal/child"
+	"distsim/scenarios"
+	"distsim/sim/run"
+	"distsim/sim/run/remote"
+)
+
+// FleetTest is cli.Kit.GoTest.
+func (e *Env) FleetTest(ctx context.Context, name string, parallel int) (_ *scenarios.Scenario, digest string, err error) {
+	if e.fleetTest == nil || e.fleetTest.s.Scenario.Name != TestPrefix+name {
+		if _, err := e.Open(ctx, Ref{Name: TestPrefix + name, Needs: Fleet}); err != nil {
+			return nil, "", err
+		}
+	}
+	k := e.fleetTest
+	idle, err := k.processes(ctx, max(1, parallel))
+	if err != nil {
+		return nil, "", err
+	}
+	if digest, err = k.digest(ctx); err != nil || digest != k.sources {
+		return nil, "", cmp.Or(err, errors.New("the sources of the test changed while it was built; run the command again"))
+	}
+	k.s.Scenario.Elsewhere = func(plan faults.Plan, o run.Options) (*run.Result, error) {
+		host := <-idle
+		defer func() { idle <- host }()
+		return host.Run(plan, o)
+	}
+	return k.s.Scenario, digest, nil
+}
+
+// processes starts the test until it has n of them, since it may not allow parallel runs within one.
+func (k *goTest) processes(ctx context.Context, n int) (chan *remote.Host, error) {
+	const atOnce = 4 // each links the test, which takes much memory
+	all := make(chan *remote.Host, n)
+	all <- k.host
+	for len(all) < n {
+		var hosts [atOnce]*remote.Host
+		var errs [atOnce]error
+		var starts sync.WaitGroup
+		for i := range min(atOnce, n-len(all)) {
+			starts.Go(func() { hosts[i], errs[i] = remote.Start(ctx, k.from, k.pkg, k.test) })
+		}
+		starts.Wait()
+		for _, host := range hosts {
+			if host != nil {
+				k.s.Env.hosts = append(k.s.Env.hosts, host)
+				all <- host
+			}
+		}
+		if err := cmp.Or(errs[:]...); err != nil {
+			return nil, err
+		}
+	}
+	return all, nil
+}
+
+// listedPackage is a package as go list describes it.
+type listedPackage struct {
+	ImportPath, Dir, DefaultGODEBUG string
+	Standard                        bool
+	Module                          struct{ GoVersion string }
+
+	GoFiles, CgoFiles, CFiles, CXXFiles, HFiles, SFiles, SysoFiles, EmbedFiles []string
+}
+
+// digest identifies the test, the toolchain and all files that are compiled into it. The hash of its executable
+// would not do, because that contains the paths of the files.
+func (k *goTest) digest(ctx context.Context) (string, error) {
+	toolchain, err := child.Go(ctx, k.from, nil, "env", "GOVERSION", "GOEXPERIMENT")
+	if err != nil {
+		return "", err
+	}
+	const fields = "ImportPath,Dir,DefaultGODEBUG,Standard,Module,GoFiles,CgoFiles,CFiles,CXXFiles,HFiles,SFiles,SysoFiles,EmbedFiles"
+	list, err := child.Go(ctx, k.from, nil, "list", "-e", "-deps", "-test", "-json="+fields, k.pkg)
+	if err != nil {
+		return "", err
+	}
+	lines := []string{toolchain, k.path + "." + k.test}
+	for d := json.NewDecoder(strings.NewReader(list)); d.More(); {
+		var p listedPackage
+		if err := d.Decode(&p); err != nil {
+			return "", fmt.Errorf("go list: %w", err)
+		}
+		if p.Standard {
+			continue
+		}
+		lines = append(lines, fmt.Sprintln(p.ImportPath, p.Module.GoVersion, p.DefaultGODEBUG))
+		if p.ImportPath == k.path+".test" { // go generates it
+			continue
+		}
+		for _, name := range slices.Concat(p.GoFiles, p.CgoFiles, p.CFiles, p.CXXFiles, p.HFiles, p.SFiles, p.SysoFiles, p.EmbedFiles) {
+			data, err := os.ReadFile(filepath.Join(p.Dir, name))
+			if err != nil {
+				return "", err
+			}
+			lines = append(lines, fmt.Sprintf("%s %s %x", p.ImportPath, name, sha256.Sum256(data)))
+		}
+	}
+	slices.Sort(lines)
+	return fmt.Sprintf("%.6x", sha256.Sum256(fmt.Appendf(nil, "%q", lines))), nil
+}
