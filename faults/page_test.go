@@ -126,13 +126,16 @@ up to two seeds in five play *rounds*, if the servers are handlers that talk to 
 
 | ingredient | fault | left out |
 |---|---|---|
-| Optional types of messages, such as heartbeats, are omitted throughout the run. One run without each type shows whether operations need it. | ~filter~ | as the next, or if you set ~Faults.Most~ |
+| Optional types of messages, such as heartbeats, are omitted throughout the run. One run without each type shows whether operations need it. | ~filter~ | as the next, or if a Go test sets ~Faults.Most~ |
 | A round omits single types on single links. | ~filter~ | without ~filter~ or ~loss~, with a lower ~LossPPM~, or on FIFO links |
 | A round cuts one link, or cuts a server off. | ~partition~ and others | without ~partition~ there are no rounds |
 | A stale duplicate arrives just before a new message of its type. | ~straggler~ | without ~straggler~ or ~duplicate~, or on FIFO links |
 | A server restarts right after a reply, and for a round nobody hears the receiver. | ~crash~, ~partition_one_way~ | without ~crash~, or with ~MinDowntime~ |
 
-Most seeds of handlers are also *short*, unless you set ~Chaos~. Their scenes and patterns end after 5,000 events, or twice as many as a run without faults has, if that is more.
+~RoundMode~ of the fault model turns rounds on or off. A scenario gets them in hunts with ~faults.RoundsOn~, which ~simtest.Standard().Faults~ has.
+It keeps its own disks and phases, and finds its optional types once for each set of parameters. Their omission outlasts ~Most~: if the protocol relies on that bound, or each seed has other parameters, use ~faults.RoundsWithinMost~, as ~raft~ does.
+
+Under ~Standard~, most seeds of handlers are also *short*, unless you set ~Chaos~. Their scenes and patterns end after 5,000 events, or twice as many as a run without faults has, if that is more.
 The clients always finish their work. One in eight of the seeds without rounds is long, for snapshots and long leases.
 
 ### Themes

@@ -17,6 +17,7 @@ type RoundMode uint8
 const (
 	RoundsByDefault       RoundMode = iota // only in a simtest.Config with VarySeeds
 	RoundsOn                               // with every ingredient that the model allows
+	RoundsWithinMost                       // likewise, but no type of messages is omitted for a whole run, which saves the runs that find such types
 	RoundsWithoutOmission                  // likewise, but no message is lost because of its type
 	RoundsOff
 )

@@ -87,7 +87,8 @@ func (c Config) Without(kinds ...faults.Kind) Config {
 	for _, k := range kinds {
 		kinds = append(slices.Clip(kinds), variants[k]...)
 	}
-	if c.roundMode() == faults.RoundsOn && slices.Contains(kinds, "filter") {
+	omits := c.roundMode() == faults.RoundsOn || c.roundMode() == faults.RoundsWithinMost
+	if omits && slices.Contains(kinds, "filter") {
 		c.Faults.RoundMode = faults.RoundsWithoutOmission
 	}
 	c.Faults.Kinds = slices.DeleteFunc(slices.Clone(c.Faults.Kinds), func(k faults.Kind) bool { return slices.Contains(kinds, k) })

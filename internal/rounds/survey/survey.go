@@ -12,12 +12,12 @@ const HeavyLoss = 300_000
 
 // Allowed is what a model allows on a network, if the servers talk to each other. It is false if the model has no rounds.
 func Allowed(m faults.Model, net sim.NetConfig) (o rounds.Options, ok bool) {
-	if m.RoundMode != faults.RoundsOn && m.RoundMode != faults.RoundsWithoutOmission || len(m.Kinds) == 0 {
+	if m.RoundMode == faults.RoundsByDefault || m.RoundMode == faults.RoundsOff || len(m.Kinds) == 0 {
 		return o, false
 	}
 	lossy := !net.FIFO && m.Allows("loss") && m.LossPPM >= HeavyLoss
-	o.Omission = m.RoundMode == faults.RoundsOn && lossy && m.Allows("partition")
-	o.Lasting = o.Omission
+	o.Omission = m.RoundMode != faults.RoundsWithoutOmission && lossy && m.Allows("partition")
+	o.Lasting = o.Omission && m.RoundMode == faults.RoundsOn
 	o.Peers = m.Allows("partition") && !m.OnlyPatterns
 	return o, true
 }
