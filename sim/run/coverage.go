@@ -155,7 +155,8 @@ func (c *call) before(next *history.Op) bool {
 	if c.Returned != 0 {
 		return c.Returned < next.Invoked
 	}
-	return c.ReturnedAt != 0 && c.ReturnedAt < next.InvokedAt
+	wentOn := c.ReturnedAt == next.InvokedAt && c.ID.Client == next.ID.Client // after it had given up
+	return c.ReturnedAt != 0 && (c.ReturnedAt < next.InvokedAt || wentOn)
 }
 
 // pending is a call that is not over yet.
