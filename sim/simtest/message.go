@@ -113,6 +113,9 @@ func (m *message) headline(text string) {
 }
 
 func (m *message) mistakes(depth int) {
+	if late := recordedLate(m.o); late != "" {
+		m.line(depth, "check this first: %s", late)
+	}
 	for _, x := range m.o.mistakes {
 		m.line(depth, "check this first: %s", x.Text)
 	}

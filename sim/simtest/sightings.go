@@ -34,6 +34,7 @@ type sightings struct {
 	stopped map[sim.NodeID]int // in how many runs the liveness check stopped each server
 
 	restless restless
+	workload workload
 }
 
 func (s *sightings) skip() {
@@ -51,6 +52,7 @@ func (s *sightings) enter(o *Outcome) {
 	defer s.mu.Unlock()
 	s.coverage.Add(o.Result.Coverage)
 	s.restless.enter(o.Result)
+	s.workload.enter(o.Result)
 	s.Add(hunt.TotalsOf(o.Result))
 	s.events, s.simulated = s.events+o.Result.Events, s.simulated+time.Duration(o.Result.End)
 	s.violated = s.violated || slices.ContainsFunc(o.Declared, func(f Finding) bool { return f.Verdict.Broken() })
