@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"os"
 	"slices"
 	"strings"
 
@@ -13,6 +12,7 @@ import (
 	"distsim/internal/matrix"
 	"distsim/internal/textfile"
 	"distsim/scenarios"
+	"distsim/sim/input/limited"
 )
 
 // Merge adds up the reports that the shards of one test have printed as JSON.
@@ -38,9 +38,15 @@ func Merge(paths []string) (*scenarios.HuntReport, error) {
 	return sum, nil
 }
 
+// maxShard is the size in bytes of the largest report.
+const maxShard = 256 << 20
+
 func readShard(path string) (*scenarios.HuntReport, error) {
 	const version, howTo = 1, "write one with --shard K/N --json > FILE"
-	data, err := os.ReadFile(path)
+	data, err := limited.ReadFile(path, maxShard)
+	if large, ok := errors.AsType[limited.TooLarge](err); ok {
+		return nil, fmt.Errorf("%w, which is too much for a report; %s", large, howTo)
+	}
 	if err != nil {
 		return nil, cmp.Or(errors.Unwrap(err), err)
 	}

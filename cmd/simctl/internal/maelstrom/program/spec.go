@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"distsim/internal/lazyregexp"
+	"distsim/sim/input/limited"
 )
 
 // A Spec is all that selects a program and its behaviour, but for its arguments. Plans record it.
@@ -134,8 +135,9 @@ func (p *Program) NamedVariables() (named []string) {
 			candidates = append(candidates, entry)
 		}
 	}
+	const maxCode = 512 << 20
 	for _, file := range p.sources() {
-		code, _ := os.ReadFile(file) // it names nothing
+		code, _ := limited.ReadFile(file, maxCode) // it names nothing
 		candidates = slices.DeleteFunc(candidates, func(entry string) bool {
 			found := mentions(string(code), nameOf(entry))
 			if found {
