@@ -11,9 +11,10 @@ import (
 // it are lost while it is down. BeforeEffect, with `after:`, crashes the node inside
 // the step that `after:` names: that effect and all later ones of the step never happen.
 //
-// On the disk of a guest, the model keep-sectors keeps any subset of the sectors of each
+// On the disk of a guest, or of a handler in a test that names a file system,
+// the model keep-sectors keeps any subset of the sectors of each
 // unsynced write, and may keep the new size of a file without the appended bytes, which then
-// read as zeros. On other disks it is keep-subset. Seeds generate it only in worlds with guests.
+// read as zeros. On other disks it is keep-subset. Seeds generate it only in worlds with such disks.
 //
 // Healing starts the node again with what its disk has kept. It leaves a node alone
 // that was already down, or that has terminated itself since. A client starts its Proc

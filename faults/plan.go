@@ -38,7 +38,8 @@ type Plan struct {
 
 	Date time.Time // at which wall clocks start; zero: the system's
 
-	// FileSystem is that of all guests: ext4, xfs or posix. It needs semantics 3. "" leaves it to the system and the seed.
+	// FileSystem is that of all guests, and of handlers if the system names one too: ext4, xfs or posix.
+	// It needs semantics 3. "" leaves it to the system and the seed.
 	FileSystem string
 
 	// Semantics selects the rules of the run. Zero means the current ones for a plan that has neither Faults nor

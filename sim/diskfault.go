@@ -129,7 +129,7 @@ func (w *World) syncFails(e *Env, typ int32, scope syncScope) bool {
 		w.savesSome(m, s, &scope)
 	}
 	tale := ""
-	if scope.hosted != nil {
+	if scope.hosted != nil && !m.disk.mounted() {
 		tale = w.evictsHosted(s, scope.hosted)
 	}
 	m.disk.lose(&scope)
@@ -248,7 +248,7 @@ func (d *disk) refuses(path string, op *diskOp) error {
 		return nil
 	}
 	end := op.off + len(op.data)
-	if n := d.names.get(path); n != nil && end <= len(n.visible) {
+	if n := d.names.get(path); n != nil && (end <= len(n.visible) || op.isEmptyWrite()) {
 		return nil
 	}
 	d.hit(path, func(r *DiskRule) bool { return r.Full })
@@ -271,7 +271,10 @@ func (w *World) FlipBit(id NodeID, file string, bit int) {
 		flip(n.visible)
 	}
 	if d.volume != nil {
-		d.volume.FlipBit(file, int64(bit))
+		number := d.volume.FlipBit(file, int64(bit))
+		if n := d.names.get(file); n != nil && number != 0 && n.number == number {
+			flip(n.visible)
+		}
 	}
 	w.trace.mix(uint64(bit))
 }

@@ -51,6 +51,9 @@ func (op *modelOp) replay(names map[string]int, data map[int][]byte) {
 		b := append(bytes.Clone(data[op.file]), make([]byte, op.off)...)
 		data[op.file] = b[:op.off]
 	case writeOp:
+		if len(op.bytes) == 0 {
+			return
+		}
 		b := bytes.Clone(data[op.file])
 		for len(b) < op.off+len(op.bytes) {
 			b = append(b, 0)

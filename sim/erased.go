@@ -59,7 +59,7 @@ func (d *disk) lostData(name string, f *inode) string {
 	n, hole := 0, ""
 	for i := range d.journal {
 		switch op := &d.journal[i]; {
-		case op.file != f:
+		case op.file != f || op.isEmptyWrite():
 		case op.left != opKept && (op.kind == writeOp || op.kind == truncateOp):
 			if n++; first == nil {
 				first = op

@@ -45,6 +45,7 @@ func (e *Env) embody(first, last uint64) {
 			d.real.apply(op)
 		}
 	}
+	d.writeThrough(e.w.now)
 	if !slices.ContainsFunc(d.journal, func(op diskOp) bool { return op.ghost }) {
 		d.real = nil
 	}

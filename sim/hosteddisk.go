@@ -79,7 +79,6 @@ func (k hostedKernel) SyncFile(number int64, dataOnly bool) error {
 		return ErrIO
 	}
 	e.w.issueSync(e, typ, scope)
-	scope.hosted.Issue(d.issued)
 	return nil
 }
 
@@ -159,7 +158,7 @@ func (w *World) crashVolume(m *machine, model CrashModel, done uint64) {
 	}
 	if w.trace.keep {
 		for _, words := range v.Erased() {
-			w.trace.Erased = append(w.trace.Erased, Erased{w.cause, words})
+			w.trace.Erased = append(w.trace.Erased, Erased{w.cause, m.disk.inOwnWords(words)})
 		}
 	}
 	v.PowerOff()

@@ -487,3 +487,11 @@ const (
 	//  - since: is [masked](compose-reference.md#secrets)
 	MaskedSecrets Rule = 4
 )
+
+// Handlers, since version 5.
+const (
+	// HandlerFileSystems: the files of a handler, in a test with `Config.FileSystem`
+	//  - before: ignore it
+	//  - since: follow [its rules](guest-reference.md#file-systems)
+	HandlerFileSystems Rule = 5
+)

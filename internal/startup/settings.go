@@ -29,6 +29,8 @@ type Settings struct {
 	SparesFirst bool  // the scenes planner waits for the first operation that succeeds
 	Exceptions  bool  // an uncaught exception fails the run
 
+	MountsHandlers bool // the files of handlers follow the rules of the file system; the runner fills it in
+
 	// BootSeed takes the place of the plan's seed until the faults begin, so that the cache of boots can serve many seeds.
 	// The run has a boot of its own if it is 0.
 	BootSeed uint64

@@ -19,6 +19,11 @@ type State struct {
 	ProbeName string // "": probe
 	Fatal     string // the reason that the setup client gave when it last ended itself
 
+	// A world's build function sets these, since only it knows a size that was drawn.
+	MoreHealthy  int    // servers that the liveness phase adds to its last group; may be negative
+	StallHint    string // ends the detail of a liveness violation, if the run has a drawn input
+	Participants int    // of a protocol; an audit with a method SetParticipants(int) gets them
+
 	// RecipeName names the recipe that the fault planner follows. It is "" if the faults are listed, or the world has no themes.
 	RecipeName string
 

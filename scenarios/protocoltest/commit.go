@@ -3,6 +3,8 @@ package protocoltest
 import (
 	"cmp"
 	"maps"
+	"strconv"
+	"strings"
 	"time"
 
 	"distsim/checker"
@@ -50,8 +52,8 @@ const transferCommitted = "transfer committed"
 // Config returns Standard, and checks that the history is strictly serializable and that no transaction blocks for ever.
 func (c TwoPhaseCommit) Config() simtest.Config {
 	c = c.complete()
-	cfg := audited(sim.Go(func(p *sim.Proc) { c.do(p, p.NextOp(), twopc.Audit(c.accounts())) }))
-	cfg.Judge = func(h []history.Op) ([]checker.Result, error) { return kit.JudgeAccounts(c.accounts(), h) }
+	cfg := audited(c.newAudit)
+	cfg.Judge = func(h []history.Op) ([]checker.Result, error) { return kit.JudgeAccounts(accountsIn(h), h) }
 	cfg.AtRest = c.noneInDoubt
 	cfg.Demand = []simtest.Demand{{Mark: transferCommitted}}
 	return cfg
@@ -61,6 +63,7 @@ func (c TwoPhaseCommit) Config() simtest.Config {
 func (c TwoPhaseCommit) Build(w *sim.World) {
 	c = c.complete()
 	require(w.ServerCount() == 0, "call TwoPhaseCommit.Build before you add other servers")
+	w.Internals().State().Participants = c.Participants
 	owners := map[string]sim.NodeID{}
 	for i, account := range twopc.AccountNames(c.accounts()) {
 		owners[account] = sim.Server(2 + i%c.Participants)
@@ -87,6 +90,33 @@ func (c TwoPhaseCommit) complete() TwoPhaseCommit {
 }
 
 func (c TwoPhaseCommit) accounts() int { return 2 * c.Participants }
+
+// bankAudit reads all accounts. Their number comes from Build, which may have another size than Config.
+type bankAudit struct {
+	*sim.Proc
+	bank TwoPhaseCommit
+}
+
+func (a *bankAudit) SetParticipants(n int) { a.bank.Participants = n }
+
+func (c TwoPhaseCommit) newAudit() sim.Node {
+	a := &bankAudit{bank: c}
+	a.Proc = sim.NewProc(func(p *sim.Proc) { c.do(p, p.NextOp(), twopc.Audit(a.bank.accounts())) })
+	return a
+}
+
+// accountsIn is the highest number of an account in a history. Later ones are untouched, so no check needs them.
+func accountsIn(h []history.Op) int {
+	highest := 1
+	for i := range h {
+		tx, _ := h[i].Input.(ops.Transaction)
+		for _, leg := range tx.Legs {
+			n, _ := strconv.Atoi(strings.TrimPrefix(leg.Account, "a")) // the checker rejects other names
+			highest = max(highest, n)
+		}
+	}
+	return highest
+}
 
 func openingBalances(owners map[string]sim.NodeID, id sim.NodeID) map[string]int64 {
 	balances := map[string]int64{}

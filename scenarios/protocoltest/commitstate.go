@@ -1,6 +1,7 @@
 package protocoltest
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -152,7 +153,7 @@ func (m *commitMirror) follow(i int, was TxState) TxState {
 // noneInDoubt names a participant that still waits for a decision.
 func (c TwoPhaseCommit) noneInDoubt(w *sim.World) error {
 	h := w.PeekHistory()
-	for n := range c.Participants {
+	for n := range cmp.Or(w.Internals().State().Participants, c.Participants) {
 		id := sim.Server(2 + n)
 		server := w.Node(id)
 		for i := range h {

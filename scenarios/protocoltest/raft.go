@@ -59,7 +59,14 @@ func (r Raft) Config() simtest.Config {
 	r = r.complete()
 	cfg := audited(sim.Go(r.readAll))
 	cfg.Judge = simtest.Linearizable(spec.KV())
-	cfg.Live = &simtest.Live{Servers: r.Servers/2 + 1, Bound: raftElections * r.Timeout, Probe: r.probe}
+	majority := r.Servers/2 + 1
+	cfg.Live = &simtest.Live{Servers: majority, Bound: raftElections * r.Timeout, Probe: r.probe}
+	cfg.Live.ServersOf = func(n int) int {
+		if cfg.Live.Servers != majority { // the caller has changed it
+			return cfg.Live.Servers
+		}
+		return n/2 + 1
+	}
 	return cfg
 }
 

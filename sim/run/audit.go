@@ -105,7 +105,7 @@ func (t *attempt) beginAudit() {
 	t.audit.first, t.audit.passed = t.world.Invoked(), false
 	t.guard.Account().Auditing = true
 	t.checks.ExactForAWhile()
-	t.result.Auditor = t.world.Audit(t.system.Audit)
+	t.result.Auditor = t.world.Audit(t.sizedAudit())
 }
 
 // mostLooks ends a run whose checker finds a new violation in each attempt.
@@ -252,4 +252,19 @@ func (f *Facts) WorkloadClients() int {
 		n--
 	}
 	return n
+}
+
+// sizedAudit tells the audit of a protocol how many participants the world has.
+func (t *attempt) sizedAudit() func() sim.Node {
+	n := t.world.Internals().State().Participants
+	if n == 0 || guests.Marked(t.system.Audit) {
+		return t.system.Audit
+	}
+	return func() sim.Node {
+		node := t.system.Audit()
+		if audit, ok := node.(interface{ SetParticipants(int) }); ok {
+			audit.SetParticipants(n)
+		}
+		return node
+	}
 }

@@ -8,6 +8,11 @@ import (
 	"distsim/internal/semantics"
 )
 
+// mountsHandlers reports whether the system has chosen one file system, which then applies to handlers too.
+func mountsHandlers(s *System, rules semantics.Rules) bool {
+	return len(s.FileSystems) == 1 && rules.Has(semantics.HandlerFileSystems)
+}
+
 // fileSystem is that of the run's guests.
 func (t *attempt) fileSystem() (guests.FileSystem, error) {
 	name := t.plan.FileSystem

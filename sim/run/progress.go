@@ -1,6 +1,7 @@
 package run
 
 import (
+	"slices"
 	"time"
 
 	"distsim/checker"
@@ -30,6 +31,11 @@ func (t *attempt) asksForProgress() bool {
 // core is the phase that asks for progress. It reports whether the run goes on.
 func (t *attempt) core() bool {
 	promise := *t.system.Progress
+	state := t.world.Internals().State()
+	if state.MoreHealthy != 0 {
+		promise.Core = slices.Clone(promise.Core)
+		promise.Core[len(promise.Core)-1].Well += state.MoreHealthy
+	}
 	if bound := t.opt.Bound; bound > 0 {
 		promise.Bound = bound
 		if promise.Cuts != nil {
@@ -103,5 +109,18 @@ func (t *attempt) judgeProgress() {
 func (t *attempt) measure() {
 	if t.result.Measures == nil && t.setup.Measures != nil {
 		t.result.Measures = t.setup.Measures()
+	}
+}
+
+// addStallHint tells a test that draws its input what else can explain a liveness violation.
+func (t *attempt) addStallHint(findings []Finding) {
+	hint := t.world.Internals().State().StallHint
+	if _, drawn := t.plan.Param("input"); !drawn || hint == "" {
+		return
+	}
+	for i := range findings {
+		if f := &findings[i]; f.Property == faults.ProgressProperty && f.Verdict == checker.Stalled {
+			f.Detail += "; " + hint
+		}
 	}
 }

@@ -9,13 +9,14 @@ import (
 )
 
 // recordSemantics names the semantics in the result's plan, if the first ones could give another run, and the file
-// system if there are guests.
+// system if it applies.
 func (t *attempt) recordSemantics(r *Result) {
+	mounts := r.Guests.Any() || t.settings.MountsHandlers
 	lateRest := t.setup.Rest != nil && t.setup.Rest.NoDeadline
-	if !t.rules.AreFirst() && (r.Guests.Any() || t.system.Audit != nil || lateRest) {
+	if !t.rules.AreFirst() && (mounts || t.system.Audit != nil || lateRest) {
 		r.Plan.Semantics = t.rules.Version()
 	}
-	if r.Guests.Any() {
+	if mounts {
 		r.Plan.FileSystem = t.guard.pulse.account.FileSystem.String()
 	}
 }

@@ -1,6 +1,7 @@
 package simtest
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -20,14 +21,38 @@ type Live struct {
 	// Exempt lists servers that the check never stops, such as a master that the service
 	// cannot do without. They count towards Servers. Config.Faults can still hit them earlier.
 	Exempt []sim.NodeID
+
+	// ServersOf, if set, takes the place of Servers. It gets the number of servers in the run, which
+	// [CheckWith] may have drawn. For a majority, return n/2 + 1.
+	ServersOf func(n int) int
+}
+
+// nominal is the number of healthy servers until there is a world. Without Servers, it leaves room for a weakening.
+func (l *Live) nominal() int { return cmp.Or(l.Servers, len(l.Exempt)+2) }
+
+// fit adapts the check to the size of a world.
+func (l Live) fit(w *sim.World) error {
+	n, state := w.ServerCount(), w.Internals().State()
+	switch {
+	case l.ServersOf != nil:
+		healthy := l.ServersOf(n)
+		if healthy < 1 {
+			return fmt.Errorf("Config.Live.ServersOf(%d) returned %d; at least one server must stay healthy", n, healthy)
+		}
+		state.MoreHealthy = healthy - l.nominal()
+		l.Servers = healthy
+	case l.Servers <= n/2:
+		state.StallHint = "Config.Live.Servers is less than a majority, so if the size of the cluster is drawn, set Config.Live.ServersOf instead"
+	}
+	return l.checkExempt(n)
 }
 
 // groups says which servers stay healthy.
 func (l *Live) groups() []faults.Group {
 	if len(l.Exempt) == 0 {
-		return faults.AnyOf(l.Servers)
+		return faults.AnyOf(l.nominal())
 	}
-	return []faults.Group{{Members: l.Exempt, Well: len(l.Exempt)}, {Well: l.Servers - len(l.Exempt)}}
+	return []faults.Group{{Members: l.Exempt, Well: len(l.Exempt)}, {Well: l.nominal() - len(l.Exempt)}}
 }
 
 // checkExempt validates Exempt for a world with the given number of servers.

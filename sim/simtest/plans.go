@@ -38,14 +38,16 @@ const mostFaults = 12
 // seed. Faults are generated independently, so removing one does not change the others. Plans panics
 // if the model allows a kind that it cannot generate, or if there are too few servers for any fault.
 // It sees no protocol, so for cfg.Adapt it assumes timeouts of 100ms.
-// It sees no guests either, so it generates no stalls, and no crashes with the model keep-sectors.
+// It sees no guests either, so it generates no stalls, and without a FileSystem no crashes with the model keep-sectors.
 func Plans(cfg Config, servers int) *rapid.Generator[faults.Plan] {
 	return plansOf(cfg.withoutGuests().complete(), servers)
 }
 
 // withoutGuests leaves out the faults that only guests have.
 func (c Config) withoutGuests() Config {
-	c.Faults.CrashModels = guests.WithoutModel(c.Faults.CrashModels, sim.KeepSectors)
+	if c.FileSystem == "" {
+		c.Faults.CrashModels = guests.WithoutModel(c.Faults.CrashModels, sim.KeepSectors)
+	}
 	return c.Without("stall", "kill_child").withoutSockets()
 }
 
@@ -75,6 +77,9 @@ func plansOf(cfg resolved, servers int) *rapid.Generator[faults.Plan] {
 			plan.Faults[i].At += cfg.start
 		}
 		plan.Semantics, plan.Start = cfg.semantics, cfg.start
+		if cfg.FileSystem != "" {
+			plan.Semantics = faults.Semantics
+		}
 		plan.Seed = uint64(rapid.Uint32().Draw(t, "seed")) // last: the faults shrink in the run that they broke
 		return plan
 	})
@@ -121,7 +126,7 @@ func (c resolved) space(build func(w *sim.World)) (resolved, error) {
 	if err := model.CheckWorld(model.Servers); err != nil {
 		return c, c.inFaults(err)
 	}
-	space := Config{Faults: model, Chaos: system.Chaos}.complete()
+	space := Config{Faults: model, Chaos: system.Chaos, FileSystem: c.FileSystem}.complete()
 	if system.Script != nil {
 		space.Script = system.Script(1)
 	}

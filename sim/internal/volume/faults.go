@@ -64,6 +64,9 @@ func (v *Volume) DurableFiles() []string {
 
 func (v *Volume) durableFile(path string) *inode {
 	n := v.root
+	if v.anyNames {
+		return n.sides[durable].entries[path]
+	}
 	for name := range strings.SplitSeq(strings.TrimPrefix(strings.TrimPrefix(path, "./"), "/"), "/") {
 		if n = n.sides[durable].entries[name]; n == nil {
 			return nil
@@ -87,15 +90,18 @@ func (v *Volume) Durable(path string) []byte {
 	}
 	if v.flatOf != n {
 		v.flatOf, v.flat = n, n.sides[durable].flatten(maxFlat)
+		if v.anyNames { // a handler has its holes in memory anyway
+			v.flat = append(v.flat, make([]byte, min(n.sides[durable].size, maxFlat)-int64(len(v.flat)))...)
+		}
 	}
 	return v.flat
 }
 
-// FlipBit flips a bit on both sides of a durable file.
-func (v *Volume) FlipBit(path string, bit int64) {
+// FlipBit flips a bit on both sides of a durable file, and returns its number; 0 if there is no such bit.
+func (v *Volume) FlipBit(path string, bit int64) int64 {
 	n, off, mask := v.durableFile(path), bit/8, byte(1)<<(bit&7)
 	if n == nil || bit < 0 || off >= n.sides[durable].size {
-		return
+		return 0
 	}
 	v.changeVisible(n, off, off+1, func() {
 		for s := range n.sides {
@@ -110,4 +116,5 @@ func (v *Volume) FlipBit(path string, bit int64) {
 		v.flatOf = nil
 	}
 	v.stale = append(v.stale, stale{n, span{off, off + 1}})
+	return n.number
 }

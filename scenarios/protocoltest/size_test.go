@@ -1,0 +1,36 @@
+package protocoltest_test
+
+import (
+	"testing"
+
+	"distsim/sim"
+	"distsim/sim/simtest"
+)
+
+// CheckWith has one Config for all sizes that it draws.
+func TestAConfigFitsEverySize(t *testing.T) {
+	type kit interface {
+		Config() simtest.Config
+		Build(*sim.World)
+	}
+	for _, size := range []int{2, 5} {
+		raft, bank := myRaft, myBank
+		raft.Servers, bank.Participants = size, size
+		for _, c := range []struct{ usual, sized kit }{{myRaft, raft}, {myBank, bank}} {
+			for seed := range uint64(3) {
+				got, want := simtest.Try(c.usual.Config(), seed, c.sized.Build), simtest.Try(c.sized.Config(), seed, c.sized.Build)
+				if len(got.Findings) > 0 || got.Hash() != want.Hash() {
+					t.Errorf("%T of %d, seed %d: got %v and the hash %x; want a pass with %x", c.sized, size, seed, got.Findings, got.Hash(), want.Hash())
+				}
+			}
+		}
+	}
+}
+
+func TestLiveServersOfRaftCanBeChanged(t *testing.T) {
+	cfg := myRaft.Config()
+	cfg.Live.Servers = 3
+	if core := simtest.Try(cfg, 1, myRaft.Build).Result.Liveness.Core; len(core) != 3 {
+		t.Errorf("%v stay healthy, want all three", core)
+	}
+}
