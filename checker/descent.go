@@ -109,7 +109,23 @@ func (d *descent[S, I, O]) load(view []history.Op) {
 	slices.SortStableFunc(d.doubtful, func(a, b task[I, O]) int { return cmp.Compare(a.from, b.from) })
 }
 
-func canCompare(x any) bool { return x == nil || reflect.ValueOf(x).Comparable() }
+func canCompare(x any) bool { return comparableValue(reflect.ValueOf(x)) }
+
+// comparableValue is reflect.Value.Comparable, which allocates for each struct.
+func comparableValue(v reflect.Value) bool {
+	switch v.Kind() {
+	case reflect.Interface:
+		return comparableValue(v.Elem())
+	case reflect.Struct:
+		for i := range v.NumField() {
+			if !comparableValue(v.Field(i)) {
+				return false
+			}
+		}
+		return true
+	}
+	return !v.IsValid() || v.Comparable()
+}
 
 // findTwins finds doubtful operations that ask for the same, so that only one is tried.
 func (d *descent[S, I, O]) findTwins() {

@@ -56,7 +56,7 @@ type modelCall struct {
 	model   *userModel
 	in, out any
 	unknown bool
-	notes   int // index in its partition
+	notes   int32 // index in its partition
 }
 
 // modelPart is one partition.
@@ -65,8 +65,7 @@ type modelPart struct {
 	key   string
 	ops   []history.Op // with a modelCall as input, and a modelOutput
 
-	inert    bool // an operation of unknown outcome had no effect in some state
-	guessing bool // other outputs are tried for those
+	guessing bool // other outputs are tried for operations of unknown outcome
 	notes    []*callNotes
 }
 
@@ -115,8 +114,7 @@ func (p *modelPart) spec() Spec[any, modelCall, modelOutput] {
 // check reports a violation only if the model's handling of unknown outcomes does not account for it.
 func (p *modelPart) check(budget Budget) Result {
 	r := p.search(budget)
-	if r.Verdict == Violated && p.inert && !p.guessing {
-		p.startGuessing()
+	if r.Verdict == Violated && !p.guessing && p.startGuessing() {
 		r = p.search(budget)
 	}
 	r.Detail = strings.TrimSuffix(r.Detail, whateverOthers) // only their real outputs were tried

@@ -16,7 +16,7 @@ import (
 // several partitions. Many models return them in the order of a map, so they are sorted.
 func (m *userModel) partitions() (parts []*modelPart) {
 	h := slices.DeleteFunc(slices.Clone(m.h), func(o history.Op) bool { return o.Outcome == history.Failed })
-	ops, byCall := ToPorcupine(h), map[int64][]*history.Op{}
+	ops, byCall := ToPorcupine(h), make(map[int64][]*history.Op, len(h))
 	for i := range ops {
 		byCall[ops[i].Call] = append(byCall[ops[i].Call], &h[i])
 		if h[i].Outcome == history.Unknown {
@@ -105,8 +105,9 @@ func (m *userModel) requireEvents(ok bool, problem string) {
 
 // partOf finds the operations of a partition in the history, by their times and, if those are equal, their names.
 func (m *userModel) partOf(list []porcupine.Operation, byCall map[int64][]*history.Op) *modelPart {
-	p, seen := &modelPart{model: m}, map[*history.Op]bool{}
-	twins := map[modelCall]int{}
+	p, seen := &modelPart{model: m}, make(map[*history.Op]bool, len(list))
+	twins := make(map[modelCall]int32, len(list))
+	p.ops, p.notes = make([]history.Op, 0, len(list)), make([]*callNotes, 0, len(list))
 	for _, op := range list {
 		same := byCall[op.Call]
 		i := slices.IndexFunc(same, func(o *history.Op) bool { return len(same) == 1 || op.Metadata == o.ID })
@@ -129,15 +130,15 @@ func (m *userModel) partOf(list []porcupine.Operation, byCall map[int64][]*histo
 }
 
 // notesFor returns the index of an operation's notes. Equal operations share them, and so stay equal for the search.
-func (p *modelPart) notesFor(c modelCall, twins map[modelCall]int) int {
+func (p *modelPart) notesFor(c modelCall, twins map[modelCall]int32) int32 {
 	if canCompare(c.in) && canCompare(c.out) {
 		if i, ok := twins[c]; ok {
 			return i
 		}
-		twins[c] = len(p.notes)
+		twins[c] = int32(len(p.notes))
 	}
 	p.notes = append(p.notes, &callNotes{modelCall: c})
-	return len(p.notes) - 1
+	return int32(len(p.notes) - 1)
 }
 
 // compareCalls orders operations by invocation, and the pieces of one by their inputs.

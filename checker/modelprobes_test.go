@@ -95,3 +95,12 @@ func TestMistakesOfAModelAreNamed(t *testing.T) {
 		}
 	}
 }
+
+// The search tries only one of several equal operations, also if their output is nil.
+func TestEqualUnknownOperationsOfAModelAreCheap(t *testing.T) {
+	counter := fromZero(func(s, _, out any) (bool, any) { return out == nil || out == s.(int)+1, s.(int) + 1 })
+	h := inTurn(append(slices.Repeat([]any{"inc", history.Unknown}, 30), "inc", 99)...)
+	if r := mustCheck(t, h, counter, 1000); r.Verdict != checker.Violated {
+		t.Error(r.Detail)
+	}
+}

@@ -23,6 +23,7 @@ type callNotes struct {
 	rejected      bool  // its outcome is unknown, and Step has accepted no output for it in some state
 	lostEffect    bool  // its outcome is unknown, and it has an effect that the search could not follow
 	before, after any   // the states around the last step that placed or rejected it
+	inertIn       []any // the first states in which its unknown outcome had no effect
 	guesses       []any // other outputs to try
 }
 
@@ -39,9 +40,14 @@ func (p *modelPart) step(state any, c modelCall, _ modelOutput, _ bool) (any, bo
 	if ok && !m.equal(next, state) {
 		return m.newStates(state, next), true
 	}
-	p.inert = true
+	if !p.guessing {
+		if len(n.inertIn) < mostInert {
+			n.inertIn = append(n.inertIn, state)
+		}
+		return state, true
+	}
 	after, changed, legal := m.guess(state, n, !ok)
-	if !ok && !changed && p.guessing {
+	if !ok && !changed {
 		n.lostEffect = n.lostEffect || m.hasMarker() || showsEffect(state, next)
 		if !legal {
 			n.rejected, n.before = true, state
@@ -102,14 +108,23 @@ func (m *userModel) guess(state any, n *callNotes, rejected bool) (after any, ch
 }
 
 // startGuessing gives each operation of unknown outcome the likely outputs that have its type.
-func (p *modelPart) startGuessing() {
+// It reports whether one of them has an effect that the search has missed.
+func (p *modelPart) startGuessing() (helps bool) {
+	m := p.model
 	p.guessing = true
-	outputs := likelyOutputs(p.model.h)
-	for _, n := range p.notes {
-		if n.unknown {
-			n.guesses = slices.DeleteFunc(slices.Clone(outputs), func(out any) bool { return p.model.mistyped(n.in, out) })
+	outputs := likelyOutputs(m.h)
+	for i, n := range p.notes {
+		if !n.unknown {
+			continue
 		}
+		n.notes = int32(i)
+		n.guesses = slices.DeleteFunc(slices.Clone(outputs), func(out any) bool { return m.mistyped(n.in, out) })
+		helps = helps || slices.ContainsFunc(n.inertIn, func(state any) bool {
+			next, _ := p.step(state, n.modelCall, modelOutput{}, false)
+			return m.differ(next, state)
+		})
 	}
+	return helps
 }
 
 func (m *userModel) mistyped(in, out any) (wrong bool) {
@@ -138,7 +153,10 @@ func (p *modelPart) assumption() (text string) {
 	return text
 }
 
-const mostGuesses = 16
+const (
+	mostGuesses = 16
+	mostInert   = 4096
+)
 
 // likelyOutputs are the most frequent outputs of a history, and true.
 func likelyOutputs(h []history.Op) []any {
