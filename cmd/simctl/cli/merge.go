@@ -59,12 +59,14 @@ func (a *app) reportMerged(rep *scenarios.HuntReport, f *huntFlags) error {
 	const title = "merged shards"
 	totals := cmp.Or(rep.Test, &hunt.Totals{})
 	totals.Vacuous = rep.Vacuous()
-	v := huntVerdict(rep, rep.Sweep().Verdict())
+	why := rep.Sweep().Verdict()
+	v := huntVerdict(rep, why)
 	var lacking []string
 	for _, shard := range rep.Shards.Lacking() {
 		lacking = append(lacking, shard.String())
 	}
-	if len(lacking) > 0 && v.exit == exitOK {
+	mayBeInOthers := why == hunt.NeverViolated || why == hunt.MissingCoverage
+	if len(lacking) > 0 && (v.exit == exitOK || mayBeInOthers) {
 		v = verdict{exit: exitInconclusive, reason: "there is no report of shard " + strings.Join(lacking, ", ")}
 	}
 	if f.html != "" {
