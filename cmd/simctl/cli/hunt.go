@@ -55,6 +55,8 @@ type huntFlags struct {
 	knownFile string
 	known     hunt.Known // its entries
 	planDir   string     // of the saved plans that run first; "": none
+
+	counts func(property string) bool // whether a saved plan fails for it; nil: for all
 }
 
 // hunter carries out a hunt whose flags have been checked.

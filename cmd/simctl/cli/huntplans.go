@@ -54,6 +54,15 @@ func (a *app) tryPlans(ctx context.Context, plans *failure.Finds, f *huntFlags) 
 		}
 	}
 	h := plans.Hunt
+	for i, p := range session.Tried {
+		switch {
+		case !p.Fails():
+		case f.counts == nil || f.counts(p.Property):
+			h.Keep = f.keep // a Maelstrom test sets it only for the properties that do not count
+		default:
+			session.Tried[i] = hunt.SavedPlan{File: p.File, Result: hunt.PlanPassed}
+		}
+	}
 	h.Simctl.Plans, h.Simctl.Known = session.Tried, session.Known
 	h.Known = mapped(f.known, func(k cause.Tally) string { return k.Name })
 	return nil

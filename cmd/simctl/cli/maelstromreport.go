@@ -61,7 +61,7 @@ func (a *app) testMaelstrom(ctx context.Context, params scenarios.Values, f *mae
 	}
 	stoppable, stop := context.WithCancel(ctx)
 	defer stop()
-	f.hunt.set = settings(params)
+	f.hunt.set, f.hunt.counts = settings(params), f.counts
 	h := f.hunt.hunt(s)
 	h.Keep, h.Patience = true, time.Hour // an extra property does not end it
 	h.Found = func(x scenarios.Failure, _ bool) {
@@ -85,9 +85,9 @@ func (a *app) testMaelstrom(ctx context.Context, params scenarios.Values, f *mae
 		return err
 	}
 	rep.Interrupted = ctx.Err() != nil
-	err = a.reportMaelstrom(plans, rep, values, f)
-	end(rep.Interrupted)
-	return err
+	exit, failed := a.reportMaelstrom(plans, rep, values, f)
+	end(rep.Interrupted || failed != nil || a.out.flush() != nil)
+	return cmp.Or(failed, exit)
 }
 
 // counts reports whether a property decides the verdict.
@@ -95,14 +95,14 @@ func (f *maelstromFlags) counts(property string) bool {
 	return f.strict || !maelstrom.IsExtra(property)
 }
 
-// reportMaelstrom saves the failures, and prints the report.
-func (a *app) reportMaelstrom(plans *failure.Finds, rep *scenarios.HuntReport, values scenarios.Values, f *maelstromFlags) error {
+// reportMaelstrom saves the failures, and prints the report. exit stands for the verdict.
+func (a *app) reportMaelstrom(plans *failure.Finds, rep *scenarios.HuntReport, values scenarios.Values, f *maelstromFlags) (exit, failed error) {
 	r, err := maelstromReportOf(plans, rep, values)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	if err := cmp.Or(r.keepWhatCounts(rep, f), a.logMaelstrom(plans.Hunt, r, f)); err != nil {
-		return err
+		return nil, err
 	}
 	v := r.verdict(rep)
 	v.hint = f.hunt.seeds.countHint()
@@ -110,8 +110,8 @@ func (a *app) reportMaelstrom(plans *failure.Finds, rep *scenarios.HuntReport, v
 		r.Undecided = v.reason
 	}
 	unwritten := a.writeJUnit(plans.Subject, rep, v, nil, &f.hunt)
-	exit := a.conclude(r.Workload, v, f.hunt.json, r, func() { err = a.showMaelstrom(r, rep, values, f) })
-	return cmp.Or(unwritten, err, exit)
+	exit = a.conclude(r.Workload, v, f.hunt.json, r, func() { err = a.showMaelstrom(r, rep, values, f) })
+	return exit, cmp.Or(unwritten, err)
 }
 
 // keepWhatCounts leaves in the report of the hunt only what decides the verdict, with a plan for each failure.
@@ -119,11 +119,6 @@ func (r *maelstromReport) keepWhatCounts(rep *scenarios.HuntReport, f *maelstrom
 	rep.Failures = slices.DeleteFunc(rep.Failures, func(x scenarios.Failure) bool { return !f.counts(x.Property) })
 	if !f.hunt.keep { // later ones depend on timing
 		rep.Failures = rep.Failures[:min(1, len(rep.Failures))]
-	}
-	for i, p := range rep.Plans {
-		if p.Fails() && !f.counts(p.Property) {
-			rep.Plans[i] = hunt.SavedPlan{File: p.File, Result: hunt.PlanPassed}
-		}
 	}
 	rep.Causes = rep.CausesOf(rep.Groups())
 	rep.Coverage.NeedsSuccess = false // each workload has its own rule for that
@@ -135,6 +130,8 @@ func (r *maelstromReport) keepWhatCounts(rep *scenarios.HuntReport, f *maelstrom
 	if f.hunt.shard.IsValid() {
 		r.Shard = rep
 		r.plans.Hunt.Conclude(rep)
+		// The hash of a script covers the names of the files beside it, such as the report of this shard.
+		f.hunt.set = slices.DeleteFunc(slices.Clone(f.hunt.set), func(v scenarios.Value) bool { return v.Name == "hash" })
 		f.hunt.nameShard(r.plans.Subject, rep)
 	}
 	if err := r.plans.Finish(rep); err != nil {
@@ -256,7 +253,7 @@ func (a *app) logMaelstrom(h *scenarios.Hunt, r *maelstromReport, f *maelstromFl
 
 // showMaelstrom prints the failures and the figures, and then explains the first failure.
 func (a *app) showMaelstrom(r *maelstromReport, rep *scenarios.HuntReport, v scenarios.Values, f *maelstromFlags) error {
-	if r.Failure != nil {
+	if r.Failure != nil && len(failedPlans(rep)) == 0 { // or the headline is about a plan
 		a.out.printf("  %s\n", r.Failure.sentence())
 	}
 	if len(r.Extra) > 0 {
