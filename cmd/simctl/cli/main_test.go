@@ -24,7 +24,7 @@ import (
 
 var update = flag.Bool("update", false, "rewrite the golden files")
 
-// asSimctl makes the test's own executable a simctl: with the "fixtures", or with the built-in "catalog".
+// asSimctl makes the test's own executable a simctl: with the "fixtures", with "colors", or with the built-in "catalog".
 const asSimctl = "SIMCTL_TEST_SCENARIOS"
 
 var (
@@ -37,6 +37,8 @@ func TestMain(m *testing.M) {
 	switch os.Getenv(asSimctl) {
 	case "fixtures":
 		os.Exit(cli.Main(stopping(fixtures())...))
+	case "colors":
+		os.Exit(cli.Main(readColors(nil).scenario()))
 	case "catalog":
 		os.Exit(cli.Main(scenarios.All()...))
 	}

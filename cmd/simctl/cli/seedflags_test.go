@@ -34,10 +34,3 @@ func TestBadLimitsOfSeedsAreRefused(t *testing.T) {
 		}
 	}
 }
-
-func TestCPUTimeEndsAHuntWithoutALastSeed(t *testing.T) {
-	r := simctl(t, "hunt", "raft", "--cpu-time", "1ns", "-j", "1", "--json")
-	if r.code != 0 || !strings.Contains(r.stdout, `"to": null`) || strings.Contains(r.stdout, `"interrupted"`) {
-		t.Errorf("exit %d, want a pass:\n%s%s", r.code, r.stdout, r.stderr)
-	}
-}

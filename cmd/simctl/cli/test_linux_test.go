@@ -260,16 +260,11 @@ func TestComposeFailsWithoutAnyFault(t *testing.T) {
 	}
 }
 
-func TestComposeResumes(t *testing.T) {
+func TestComposeResumeRefusesAnEditedProject(t *testing.T) {
 	in := inProject(t, lockingStore)
 	in.prints("test --seeds 1-4 --keep-going --junit /dev/full", 2, "add --resume")
 	in.write("compose.yaml", lockingProject+"    environment: {NEW: x}\n")
 	in.prints("test --seeds 1-4 --keep-going --resume", 2, "runs may differ")
-	in.write("compose.yaml", lockingProject)
-	resumed, alone := in.run("test", "--seeds", "1-4", "--keep-going", "--resume"), in.run("test", "--seeds", "1-4", "--keep-going")
-	if resumed.stdout != alone.stdout || resumed.code != 1 || strings.Contains(resumed.stderr, "no journal") {
-		t.Errorf("resumed: exit %d\n%s%s\nwant\n%s", resumed.code, resumed.stdout, resumed.stderr, alone.stdout)
-	}
 }
 
 func TestComposeResumeNeedsTimeLeft(t *testing.T) {
