@@ -143,7 +143,7 @@ func (c *huntCell) nearby() {
 }
 
 func (c *huntCell) shards() {
-	c.hunt(c.either("SIM_SHARD=1/2", "--shard 1/2")).finds("indigo")
+	c.hunt(c.either("SIM_SHARD=1/2", "--shard 1/2")).finds("indigo").exits(1, `seed 3\b`)
 }
 
 func (c *huntCell) merge() {
