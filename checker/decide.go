@@ -1,6 +1,7 @@
 package checker
 
 import (
+	"cmp"
 	"math"
 
 	"distsim/sim/history"
@@ -20,16 +21,16 @@ type finding struct {
 
 	refuted []history.ID // what Spec.Refute has returned
 
-	work    int64  // the steps of all searches that led to it, and their comparisons
-	stuck   uint64 // the latest return such that the answers before it are known to have a legal order
-	suspect bool   // unknown, but probably violated
+	work      int64  // the steps of all searches that led to it, and their comparisons
+	stuck     uint64 // the latest return such that the answers before it are known to have a legal order
+	suspicion string // why it is probably violated, although unknown
 }
 
 // after adds what an earlier search of the same view has found.
 func (f finding) after(earlier finding) finding {
 	f.work += earlier.work
 	f.stuck = max(f.stuck, earlier.stuck)
-	f.suspect = f.suspect || earlier.suspect
+	f.suspicion = cmp.Or(f.suspicion, earlier.suspicion)
 	return f
 }
 
@@ -109,7 +110,7 @@ func (s completeSpec[S, I, O]) decide(view []history.Op, budget Budget) finding 
 func (s completeSpec[S, I, O]) search(view []history.Op, limit allowance) finding {
 	f := s.byDescent(view, limit)
 	if f.verdict == Unknown && !limit.quick && limit.steps >= firstRound && s.opaque() {
-		short := byGuidance(s.untyped(), view, limit)
+		short := byShortcuts(s.untyped(), view, limit)
 		if short.verdict == Holds {
 			return short.after(f)
 		}

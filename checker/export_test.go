@@ -60,5 +60,5 @@ func ByGuidance(h []history.Op, model porcupine.Model, unknown any) (holds, susp
 	p := (&userModel{Model: model, h: h, seed: maphash.MakeSeed(), unknown: unknown, declared: true}).partitions()[0]
 	s, _ := withDefaults(p.spec())
 	f := byGuidance(s.untyped(), p.ops, allowance{steps: 1_000_000})
-	return f.verdict == Holds, f.suspect
+	return f.verdict == Holds, f.suspicion != ""
 }

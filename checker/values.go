@@ -6,11 +6,13 @@ import (
 	"reflect"
 )
 
+// valueDepth is how far into a state or an output the shortcuts look.
+const valueDepth = 5
+
 // textsOf lists the strings and lists in a state or an output, in no fixed order. The text of a list begins with that of
 // each of its prefixes.
 func textsOf(x any) []string {
-	const depth = 5
-	return appendTexts(nil, reflect.ValueOf(x), depth)
+	return appendTexts(nil, reflect.ValueOf(x), valueDepth)
 }
 
 func appendTexts(texts []string, v reflect.Value, depth int) []string {

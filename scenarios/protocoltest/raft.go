@@ -62,8 +62,8 @@ func (r Raft) Config() simtest.Config {
 	majority := r.Servers/2 + 1
 	cfg.Live = &simtest.Live{Servers: majority, Bound: raftElections * r.Timeout, Probe: r.probe}
 	cfg.Live.ServersOf = func(n int) int {
-		if cfg.Live.Servers != majority { // the caller has changed it
-			return cfg.Live.Servers
+		if n == r.Servers || cfg.Live.Servers != majority {
+			return 0 // Servers applies, which the caller may have changed, also in a copy
 		}
 		return n/2 + 1
 	}

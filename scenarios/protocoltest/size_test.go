@@ -28,9 +28,14 @@ func TestAConfigFitsEverySize(t *testing.T) {
 }
 
 func TestLiveServersOfRaftCanBeChanged(t *testing.T) {
-	cfg := myRaft.Config()
-	cfg.Live.Servers = 3
-	if core := simtest.Try(cfg, 1, myRaft.Build).Result.Liveness.Core; len(core) != 3 {
-		t.Errorf("%v stay healthy, want all three", core)
+	for _, copied := range []bool{false, true} {
+		cfg := myRaft.Config()
+		if copied {
+			cfg.Live = new(*cfg.Live)
+		}
+		cfg.Live.Servers = 3
+		if core := simtest.Try(cfg, 1, myRaft.Build).Result.Liveness.Core; len(core) != 3 {
+			t.Errorf("in a copy: %t; %v stay healthy, want all three", copied, core)
+		}
 	}
 }

@@ -23,7 +23,7 @@ type Live struct {
 	Exempt []sim.NodeID
 
 	// ServersOf, if set, takes the place of Servers. It gets the number of servers in the run, which
-	// [CheckWith] may have drawn. For a majority, return n/2 + 1.
+	// [CheckWith] may have drawn. For a majority, return n/2 + 1. If it returns 0, Servers applies.
 	ServersOf func(n int) int
 }
 
@@ -35,7 +35,7 @@ func (l Live) fit(w *sim.World) error {
 	n, state := w.ServerCount(), w.Internals().State()
 	switch {
 	case l.ServersOf != nil:
-		healthy := l.ServersOf(n)
+		healthy := cmp.Or(l.ServersOf(n), l.Servers)
 		if healthy < 1 {
 			return fmt.Errorf("Config.Live.ServersOf(%d) returned %d; at least one server must stay healthy", n, healthy)
 		}

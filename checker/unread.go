@@ -1,0 +1,129 @@
+package checker
+
+import (
+	"reflect"
+	"slices"
+	"strconv"
+	"strings"
+
+	"distsim/sim/history"
+)
+
+// An operation of unknown outcome may never take effect, so an order without some of them is legal for the whole history.
+// A queue, a set or a map does not need those whose values nobody reads. Other objects may, so a failure proves nothing.
+
+// byOmission searches without the unread writes. It returns Holds or Unknown.
+func byOmission(s anySpec, view []history.Op, limit allowance) finding {
+	rest := withoutUnread(view)
+	if len(rest) == len(view) {
+		return finding{verdict: Unknown}
+	}
+	f := s.byDescent(rest, limit.ofShortcut())
+	if f.verdict == Violated {
+		f.verdict = Unknown
+		if state := reflect.ValueOf(s.Init()); !state.CanInt() && !state.CanUint() { // a sum does not show its terms
+			f.suspicion = "no order exists unless a write of unknown outcome matters although nobody reads its value"
+		}
+	}
+	return f
+}
+
+// withoutUnread drops each operation of unknown outcome that has a value which no other input has and no output shows.
+// Only those fields of inputs count of which outputs show some such value.
+func withoutUnread(view []history.Op) []history.Op {
+	if len(view) >= longHistory { // the cost is quadratic
+		return view
+	}
+	var outputs []string
+	inputs, uses := make([][]string, len(view)), map[string]int{}
+	for i := range view {
+		outputs = appendAtoms(outputs, reflect.ValueOf(outputOf(&view[i])), valueDepth)
+		inputs[i] = fieldAtoms(inputOf(&view[i]))
+		for _, atom := range inputs[i] {
+			uses[atom]++
+		}
+	}
+	shown := strings.Join(outputs, "\x00")
+	isRead, unread := map[int]bool{}, make([][]int, len(view))
+	for i, atoms := range inputs {
+		for field, atom := range atoms {
+			switch {
+			case atom == "" || uses[atom] > 1:
+			case strings.Contains(shown, atom):
+				isRead[field] = true
+			default:
+				unread[i] = append(unread[i], field)
+			}
+		}
+	}
+	var rest []history.Op
+	for i := range view {
+		if view[i].Outcome == history.OK || !slices.ContainsFunc(unread[i], func(field int) bool { return isRead[field] }) {
+			rest = append(rest, view[i])
+		}
+	}
+	return rest
+}
+
+// inputOf is the input as the client recorded it.
+func inputOf(o *history.Op) any {
+	if c, ok := o.Input.(modelCall); ok {
+		return c.in
+	}
+	return o.Input
+}
+
+// fieldAtoms has the atom of each field of a struct, or that of another value.
+func fieldAtoms(x any) (atoms []string) {
+	v := reflect.Indirect(reflect.ValueOf(x))
+	if v.Kind() != reflect.Struct {
+		return []string{atomOf(v)}
+	}
+	for i := range v.NumField() {
+		atoms = append(atoms, atomOf(v.Field(i)))
+	}
+	return atoms
+}
+
+// atomOf is the text of a string or an integer, and otherwise "". That of an integer is no part of another's.
+func atomOf(v reflect.Value) string {
+	switch {
+	case v.Kind() == reflect.Interface:
+		return atomOf(v.Elem())
+	case v.Kind() == reflect.String:
+		return v.String()
+	case v.CanInt():
+		return "<" + strconv.FormatInt(v.Int(), 10) + ">"
+	case v.CanUint():
+		return "<" + strconv.FormatUint(v.Uint(), 10) + ">"
+	}
+	return ""
+}
+
+func appendAtoms(atoms []string, v reflect.Value, depth int) []string {
+	if depth == 0 {
+		return atoms
+	}
+	switch v.Kind() {
+	case reflect.Pointer, reflect.Interface:
+		return appendAtoms(atoms, v.Elem(), depth-1)
+	case reflect.Struct:
+		for i := range v.NumField() {
+			atoms = appendAtoms(atoms, v.Field(i), depth-1)
+		}
+	case reflect.Slice, reflect.Array:
+		for i := range v.Len() {
+			atoms = appendAtoms(atoms, v.Index(i), depth-1)
+		}
+	case reflect.Map:
+		first := len(atoms)
+		for key, value := range v.Seq2() {
+			atoms = appendAtoms(atoms, key, depth-1)
+			atoms = appendAtoms(atoms, value, depth-1)
+		}
+		slices.Sort(atoms[first:])
+	default:
+		return append(atoms, atomOf(v))
+	}
+	return atoms
+}
