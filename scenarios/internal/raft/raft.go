@@ -3,6 +3,7 @@ package raft
 import (
 	"time"
 
+	"distsim/faults"
 	"distsim/nodes/kv"
 	"distsim/nodes/raft"
 	"distsim/nodes/raft/quorum"
@@ -21,6 +22,7 @@ func raftScenario() *engine.Scenario {
 	s.Declare = func(v engine.Values) engine.Declaration {
 		d := declareRaft(v)
 		d.Demand = kit.StruckInTime(v)
+		d.Model.RoundMode = faults.RoundsWithinMost
 		if v.Bool("prevote") && v.Bool("checkquorum") {
 			partly(d.Live, v)
 		}
