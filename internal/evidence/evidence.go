@@ -118,4 +118,5 @@ type Shortcuts struct {
 	Hang           time.Duration // if positive, it bounds the CPU time of a step of any guest
 
 	Uncached bool // the run does not even take the shortcut of all others, which is the cache of boots
+	Messages bool // nor does it trust nodes to leave the messages alone that they share
 }

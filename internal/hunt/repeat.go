@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"distsim/faults"
+	"distsim/internal/cause"
 	"distsim/internal/startup"
 	"distsim/sim/run"
 )
@@ -93,11 +94,46 @@ func (s *Session) Retrace(again func(faults.Plan, run.Options) (*run.Result, err
 		if c := first.Run.Coverage; c != nil && c.Matrix != nil { // the seed may take several runs, and a limit may have ended it early
 			plan = first.Run.Plan
 		}
-		unsteady, err := run.Retrace(first.Run, func(opt run.Options) (*run.Result, error) { return again(plan, opt) }, i == 0)
+		shown, unsteady, err := s.retrace(first.Run, i == 0, func(opt run.Options) (*run.Result, error) { return again(plan, opt) })
 		if unsteady != nil || err != nil {
 			s.failed, s.halted = true, true
-			return first.Run, unsteady, err
+			return shown, unsteady, err
 		}
 	}
 	return nil, nil, nil
+}
+
+// retrace repeats one run, and returns the one whose plan shows what is wrong. The second run also checks that nodes
+// share no messages, and that failure can be known.
+func (s *Session) retrace(first *run.Result, closely bool, again func(run.Options) (*run.Result, error)) (*run.Result, *run.Unsteady, error) {
+	var second *run.Result
+	unsteady, err := run.Retrace(first, func(opt run.Options) (*run.Result, error) {
+		r, err := again(opt)
+		if err != nil || !opt.Shortcuts.Messages || r.Guests.Any() {
+			return r, err
+		}
+		second = r
+		if r.Coverage != nil {
+			s.warnings = append(s.warnings, r.Coverage.Warnings...)
+		}
+		isNew := func(c cause.Cause) bool { return s.Known.Find(c.Names) == nil }
+		if len(r.Findings) > len(first.Findings) && !slices.ContainsFunc(cause.Of(r, nil), isNew) {
+			opt.Shortcuts.Messages = false
+			return again(opt)
+		}
+		return r, nil
+	}, closely)
+	if unsteady != nil && unsteady.Property != run.DeterministicProperty {
+		first = cmp.Or(second, first)
+	}
+	return first, unsteady, err
+}
+
+// AddWarnings adds those that only the repeated runs have, since they are watched more closely.
+func (s *Session) AddWarnings(c *run.Coverage) {
+	for _, w := range s.warnings {
+		if !slices.ContainsFunc(c.Warnings, func(x run.Counted) bool { return x.Text == w.Text }) {
+			c.Warnings = append(c.Warnings, w)
+		}
+	}
 }

@@ -8,6 +8,7 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/shrunk"
+	"distsim/sim/run"
 )
 
 // Settings are all that differs between hunts.
@@ -54,7 +55,8 @@ type Session struct {
 
 	first    []Result // that run again
 	repeated bool
-	doubtful faults.Plan // of the first undecided seed
+	warnings []run.Counted // of the repeated runs
+	doubtful faults.Plan   // of the first undecided seed
 }
 
 // A Job is the next thing that a driver is to do.

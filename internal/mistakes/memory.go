@@ -55,11 +55,11 @@ func (w *Watch) noteMemory(id sim.NodeID, node any, build func() sim.Node) {
 			m.given, m.before = map[span]*gift{}, latest
 			latest = m.given
 			for _, earlier := range w.Earlier[:min(len(w.Earlier), mostBoots)] {
-				m.give(0, earlier, nil)
+				m.give(0, regionsOf(earlier, w.locks), nil)
 			}
 		}
 		shared := len(m.shared)
-		m.give(id, node, build)
+		m.give(id, regionsOf(node, w.locks), build)
 		if shared == 0 && len(m.shared) > 0 {
 			w.World.AddInvariant(sim.Observe(w.afterEvent))
 		}
@@ -67,8 +67,8 @@ func (w *Watch) noteMemory(id sim.NodeID, node any, build func() sim.Node) {
 	})
 }
 
-func (m *memory) give(to sim.NodeID, node any, build func() sim.Node) {
-	for _, r := range regionsOf(node, false) {
+func (m *memory) give(to sim.NodeID, regions []region, build func() sim.Node) {
+	for _, r := range regions {
 		g := m.given[r.span]
 		isNew := g == nil
 		if isNew {
@@ -102,7 +102,7 @@ func (w *Watch) afterEvent(*sim.World, sim.NodeID) {
 
 func (w *Watch) compareShared() {
 	for _, g := range w.memory.shared {
-		if g.digest() != g.sum {
+		if sum := g.digest(); sum != g.sum && sum != 0 && g.sum != 0 {
 			w.memory.warned = true
 			w.warn(fmt.Sprintf(string(g.sharing), g.field, placeOf(g.build)))
 			return

@@ -32,7 +32,18 @@ const (
 	mostWork      = 50_000
 )
 
-func (m *messages) done() bool { return m.Frozen != "" || m.work > mostWork || m.goroutines }
+func (m *messages) done() bool {
+	return m.Frozen != "" || m.work > mostWork || m.goroutines || m.locks && m.crowded
+}
+
+// safely calls read. Nodes that take locks may send memory that parallel runs share, so those must be alone.
+func (m *messages) safely(read func()) {
+	if m.locks {
+		m.alone(read)
+	} else {
+		read()
+	}
+}
 
 func (*messages) Record(uint64, *sim.Core) {}
 
@@ -41,12 +52,19 @@ func (m *messages) Send(to sim.NodeID, msg sim.Message, _ bool) {
 	if m.done() || to == from {
 		return
 	}
-	regions := regionsOf(msg, true)
+	var callers [8]uintptr
+	runtime.Callers(2, callers[:])
+	m.safely(func() { m.note(parcel{from: from, to: to, callers: callers}, msg) })
+}
+
+// note keeps the regions of a message.
+func (m *messages) note(sent parcel, msg sim.Message) {
+	regions := slices.DeleteFunc(regionsOf(msg, false), func(r region) bool { return r.mutex != nil }) // shared on purpose
 	for _, r := range regions[:min(len(regions), mostOfMessage)] {
-		p := &parcel{region: r, from: from, to: to, asSent: m.digest(r)}
+		p := sent
+		p.region, p.asSent = r, m.digest(r)
 		p.sum = p.asSent
-		runtime.Callers(2, p.callers[:])
-		m.sent = append(m.sent, p)
+		m.sent = append(m.sent, &p)
 	}
 	m.sent = m.sent[max(0, len(m.sent)-mostParcels):]
 }
@@ -68,16 +86,18 @@ func (m *messages) BeginStep(_ uint64, _ sim.Node, msg sim.Message) bool {
 			continue
 		}
 		sentAgain := slices.ContainsFunc(m.sent, func(q *parcel) bool { return onLink(q) && q.span == p.span && q.asSent == p.sum })
-		if !sentAgain && p.isPartOf(msg) {
-			m.prove(p, fmt.Sprintf("it was changed before %v received it", p.to))
-		}
+		m.safely(func() {
+			if !sentAgain && p.isPartOf(msg) {
+				m.prove(p, fmt.Sprintf("it was changed before %v received it", p.to))
+			}
+		})
 	}
 	return true
 }
 
 // isPartOf is false for a message that Send has not noted in full.
 func (p *parcel) isPartOf(msg sim.Message) bool {
-	regions := regionsOf(msg, true)
+	regions := regionsOf(msg, false)
 	return len(regions) <= mostOfMessage && slices.ContainsFunc(regions, func(r region) bool { return r.span == p.span })
 }
 
@@ -88,7 +108,7 @@ func (m *messages) EndStep(completed bool) {
 			return
 		}
 		before := p.sum
-		p.sum = m.digest(p.region)
+		m.safely(func() { p.sum = m.digest(p.region) })
 		if p.sum != before && completed {
 			m.alone(func() { m.findKeeper(p) })
 		}
@@ -101,7 +121,7 @@ func (m *messages) findKeeper(p *parcel) {
 		if id == changer {
 			continue
 		}
-		for _, r := range regionsOf(m.World.Node(id), false) {
+		for _, r := range regionsOf(m.World.Node(id), m.locks) {
 			m.work++
 			if r.covers(p.span) {
 				m.prove(p, fmt.Sprintf("%v changed it while %v kept it in %v", changer, id, r.field))
@@ -112,16 +132,21 @@ func (m *messages) findKeeper(p *parcel) {
 	ops := m.World.PeekHistory()
 	for _, op := range ops[max(0, len(ops)-mostParcels):] {
 		m.work++
-		if slices.ContainsFunc(regionsOf([2]any{op.Input, op.Output}, true), func(r region) bool { return r.covers(p.span) }) {
+		if slices.ContainsFunc(regionsOf([2]any{op.Input, op.Output}, false), func(r region) bool { return r.covers(p.span) }) {
 			m.prove(p, fmt.Sprintf("%v changed it after a client had recorded it in an operation", changer))
 			return
 		}
 	}
 }
 
+// prove only warns of a change behind a pointer, which may be that of a cache, or of a field that only one node reads.
 func (m *messages) prove(p *parcel, how string) {
-	m.Frozen = fmt.Sprintf("two nodes share a message: %v sent %v (%s), and %s; "+
-		"messages are passed by reference, so send and keep copies, as from maps.Clone or slices.Clone", p.from, p.field, p.place(), how)
+	const remedy = `messages are passed by reference, so send and keep copies, or tag a field that is harmless with sim:"shared"`
+	if p.pointed {
+		m.warn(fmt.Sprintf("nodes share %v through a message (%s), and one changes it; %s", p.field, p.place(), remedy))
+		return
+	}
+	m.Frozen = fmt.Sprintf("two nodes share a message: %v sent %v (%s), and %s; %s", p.from, p.field, p.place(), how, remedy)
 	m.warn(m.Frozen)
 }
 

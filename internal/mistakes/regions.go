@@ -2,9 +2,11 @@ package mistakes
 
 import (
 	"hash/maphash"
+	"iter"
 	"math"
 	"math/bits"
 	"reflect"
+	"slices"
 	"strings"
 	"sync"
 
@@ -35,21 +37,27 @@ type region struct {
 	field field
 	value reflect.Value // keeps the address from being reused
 	whole bool          // value is a map or a slice, and the region is its content
+
+	pointed bool  // it lies behind a pointer
+	guarded bool  // see walker
+	mutex   mutex // of the nearest struct that has one, or nil
 }
 
 // mostValues bounds a walk, and the elements that a digest covers.
 const mostValues = 1024
 
 type walker struct {
-	regions    []region
-	seen       map[span]bool
-	left       int
-	skipLocked bool // other runs are going on, so structs with a mutex are left out
+	regions  []region
+	seen     map[span]bool
+	left     int
+	mutex    mutex // that is held
+	pointers int   // on the way to the current value
+	guarded  bool  // another goroutine may be changing maps, so only their lengths are read
 }
 
 // regionsOf lists the memory that a value refers to.
-func regionsOf(x any, skipLocked bool) []region {
-	w := walker{left: mostValues, skipLocked: skipLocked}
+func regionsOf(x any, guarded bool) []region {
+	w := walker{left: mostValues, guarded: guarded}
 	w.walk(reflect.ValueOf(x), field{reflect.TypeOf(x), -1})
 	return w.regions
 }
@@ -64,22 +72,24 @@ func (w *walker) walk(v reflect.Value, f field) {
 		w.walk(v.Elem(), f)
 	case reflect.Pointer:
 		if !v.IsNil() {
+			w.pointers++
 			w.pointee(v.Elem(), f)
+			w.pointers--
 		}
 	case reflect.Struct:
-		for _, i := range w.fieldsOf(v) {
+		for i := range w.fieldsOf(v) {
 			w.walk(v.Field(i), field{v.Type(), i})
 		}
 	case reflect.Array:
 		w.elements(v, f)
 	case reflect.Slice:
 		v = v.Slice(0, v.Len()) // no longer follows its variable
-		if w.add(region{span{v.Pointer(), uintptr(v.Len()) * v.Type().Elem().Size()}, f, v, true}) {
+		if w.add(region{span: span{v.Pointer(), uintptr(v.Len()) * v.Type().Elem().Size()}, field: f, value: v, whole: true}) {
 			w.elements(v, f)
 		}
 	case reflect.Map:
 		v = v.Convert(v.Type()) // likewise
-		if w.add(region{span{v.Pointer(), 1}, f, v, true}) && traitsOf(v.Type().Elem()).refers {
+		if w.add(region{span: span{v.Pointer(), 1}, field: f, value: v, whole: true}) && !w.guarded && traitsOf(v.Type().Elem()).refers {
 			for it := v.MapRange(); w.left > 0 && it.Next(); {
 				w.walk(it.Value(), f)
 			}
@@ -87,21 +97,52 @@ func (w *walker) walk(v reflect.Value, f field) {
 	}
 }
 
-// fieldsOf lists the fields of a struct that are looked at.
-func (w *walker) fieldsOf(v reflect.Value) []int {
-	t := traitsOf(v.Type())
-	if t.opaque || t.locked && w.skipLocked {
-		return nil
+// fieldsOf yields the fields of a struct that are looked at. If it has a mutex, that must be free, and is held meanwhile.
+func (w *walker) fieldsOf(v reflect.Value) iter.Seq[int] {
+	return func(yield func(int) bool) {
+		t := traitsOf(v.Type())
+		if t.opaque {
+			return
+		}
+		if t.locked {
+			outer, m := w.mutex, mutexOf(v)
+			if m == nil || !m.TryLock() {
+				return
+			}
+			w.mutex = m
+			defer m.Unlock()
+			defer func() { w.mutex = outer }()
+		}
+		slices.Values(t.fields)(yield)
 	}
-	return t.fields
+}
+
+type mutex interface {
+	TryLock() bool
+	Unlock()
+}
+
+// mutexOf is that of a struct; nil if it is out of reach, or if there are several.
+func mutexOf(v reflect.Value) (m mutex) {
+	for i := range v.NumField() {
+		if !strings.HasSuffix(v.Field(i).Type().String(), "Mutex") {
+			continue
+		}
+		f := reflect.Indirect(v.Field(i))
+		if m != nil || !f.CanAddr() || f.Type().PkgPath() != "sync" {
+			return nil
+		}
+		m = reflect.NewAt(f.Type(), f.Addr().UnsafePointer()).Interface().(mutex)
+	}
+	return m
 }
 
 func (w *walker) pointee(v reflect.Value, f field) {
 	if v.Kind() == reflect.Struct {
-		for _, i := range w.fieldsOf(v) {
+		for i := range w.fieldsOf(v) {
 			w.pointee(v.Field(i), field{v.Type(), i})
 		}
-	} else if w.add(region{span{v.UnsafeAddr(), v.Type().Size()}, f, v, false}) {
+	} else if w.add(region{span: span{v.UnsafeAddr(), v.Type().Size()}, field: f, value: v}) {
 		w.walk(v, f)
 	}
 }
@@ -124,18 +165,29 @@ func (w *walker) add(r region) bool {
 		w.seen = map[span]bool{}
 	}
 	w.seen[r.span] = true
+	r.pointed, r.guarded, r.mutex = w.pointers > 0, w.guarded, w.mutex
 	w.regions = append(w.regions, r)
 	return true
 }
 
-// digest hashes the content of a region. References count by their addresses.
-func (r region) digest() (sum uint64) {
+// digest hashes the content of a region. References count by their addresses. It is 0 while another holds its mutex.
+func (r region) digest() uint64 {
+	if r.mutex != nil {
+		if !r.mutex.TryLock() {
+			return 0
+		}
+		defer r.mutex.Unlock()
+	}
+	return mix(r.content(), 0) | 1
+}
+
+func (r region) content() (sum uint64) {
 	switch v := r.value; {
 	case !r.whole:
 		return digest(v)
 	case v.Kind() == reflect.Slice:
 		return digestElements(v)
-	case v.Len() <= mostValues:
+	case v.Len() <= mostValues && !r.guarded:
 		for it := v.MapRange(); it.Next(); {
 			sum += mix(digest(it.Key()), digest(it.Value()))
 		}
@@ -174,7 +226,7 @@ func digest(v reflect.Value) (sum uint64) {
 	case reflect.Array:
 		return digestElements(v)
 	case reflect.Struct:
-		if traitsOf(v.Type()).opaque {
+		if t := traitsOf(v.Type()); t.opaque || t.locked {
 			return 0
 		}
 		for i := range v.NumField() {

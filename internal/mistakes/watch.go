@@ -55,6 +55,7 @@ type Watch struct {
 
 	memory     memory
 	goroutines bool // a node may start some
+	locks      bool // see source.Report
 	crowded    bool // other runs have not ended in time
 	counted    atomic.Bool
 }

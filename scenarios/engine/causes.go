@@ -180,7 +180,7 @@ func (r *HuntReport) admit(x Failure, fresh []hunt.Symptom) {
 	var left []Symptom
 	all := x.symptoms()
 	for _, s := range fresh {
-		left = append(left, all[slices.Index(namesOf(all), s.Names)])
+		left = append(left, all[slices.IndexFunc(all, func(x Symptom) bool { return x.Names() == s.Names && x.Detail == s.Detail })])
 	}
 	switch {
 	case len(left) == 0:

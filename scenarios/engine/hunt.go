@@ -127,6 +127,7 @@ func (h *Hunt) sweep(ctx context.Context) (*HuntReport, error) {
 		rep.Measures[i].settle()
 	}
 	c.update()
+	c.session.AddWarnings(&rep.Coverage)
 	rep.Setback = cmp.Or(rep.Setback, c.differs)
 	rep.Causes = rep.CausesOf(rep.Groups())
 	rep.Covered = "none"

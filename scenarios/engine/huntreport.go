@@ -129,7 +129,7 @@ func (r *HuntReport) enter(o outcome) {
 	}
 	if o.report.AsDeclared != nil && !*o.report.AsDeclared {
 		r.Missing++
-		r.Lacking = first(r.Lacking, o.seed)
+		r.Lacking = lowest(r.Lacking, new(o.seed))
 	}
 }
 
@@ -199,7 +199,7 @@ func (r *HuntReport) addTotals(t *hunt.Totals) {
 // see adds a run with declared violations.
 func (r *HuntReport) see(o outcome) {
 	r.Declared++
-	r.FirstSeen = first(r.FirstSeen, o.seed)
+	r.FirstSeen = lowest(r.FirstSeen, new(o.seed))
 	if p, ok := o.report.Violated(); ok && len(r.Seen) < r.listed {
 		r.Seen = append(r.Seen, o.as(p))
 	}
@@ -208,14 +208,6 @@ func (r *HuntReport) see(o outcome) {
 // as is the run as a report keeps it, for a violation of p.
 func (o outcome) as(p PropertyReport) Failure {
 	return Failure{Seed: o.seed, Property: p.Name, Detail: p.Detail, Plan: o.plan, Report: o.report, Replay: o.replay}
-}
-
-// first keeps the seed that is there already: seeds are entered in order.
-func first(seed *uint64, next uint64) *uint64 {
-	if seed != nil {
-		return seed
-	}
-	return &next
 }
 
 // Vacuous says why a hunt of several seeds that found no violation proves nothing: it has a checker,

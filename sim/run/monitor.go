@@ -5,7 +5,10 @@ import (
 	"runtime"
 	"runtime/debug"
 	"runtime/metrics"
+	"slices"
 
+	"distsim/checker"
+	"distsim/faults"
 	"distsim/internal/mistakes"
 	"distsim/sim"
 )
@@ -36,10 +39,26 @@ func (t *attempt) beginMonitor() {
 	if t.plan.Faults == nil { // a search tries many plans of one seed
 		m.watch.Depth = max(asked.depth, mistakes.DepthOf(t.plan.Seed))
 	}
+	if t.judgesMessages() {
+		m.watch.Depth = mistakes.Messages
+	}
 	if asked.earlier != nil {
 		m.watch.Earlier = asked.earlier.mistakes.Servers
 	}
 	t.world.Internals().Monitor(m)
+}
+
+// judgesMessages reports whether a shared message that changes is a violation in this run, and no mere warning.
+func (t *attempt) judgesMessages() bool {
+	e := t.plan.Expect
+	recorded := e != nil && slices.ContainsFunc(e.Properties, func(p faults.Property) bool { return p.Name == frozenProperty })
+	return !t.opt.FreezeCheck && (t.opt.Shortcuts.Messages || t.opt.Property == frozenProperty || recorded)
+}
+
+func (t *attempt) judgeMessages() {
+	if text := t.monitor.watch.Frozen; text != "" && t.judgesMessages() {
+		t.Find(checker.Result{Property: frozenProperty, Verdict: checker.Violated, Detail: text})
+	}
 }
 
 func (t *attempt) endMonitor() {
@@ -84,13 +103,20 @@ func (m *monitor) Worked(amount int) {
 }
 
 func (m *monitor) heapHasGrown() bool {
+	grown := m.heapGrowth()
+	if grown < stepMemory/16 || m.collected && grown < stepMemory { // an earlier run may have left as much behind
+		return false
+	}
+	m.collected = true
+	runtime.GC()
+	return m.heapGrowth() >= stepMemory*3/4 // or else the next collection would follow at once
+}
+
+// heapGrowth is that during the step, with garbage.
+func (m *monitor) heapGrowth() uint64 {
 	heap := []metrics.Sample{{Name: "/memory/classes/heap/objects:bytes"}}
 	metrics.Read(heap)
 	size := heap[0].Value.Uint64()
 	m.leastHeap = min(m.leastHeap, size)
-	if !m.collected && size-m.leastHeap >= stepMemory/16 { // an earlier run may have left as much behind
-		m.collected = true
-		runtime.GC()
-	}
-	return size-m.leastHeap >= stepMemory
+	return size - m.leastHeap
 }

@@ -2,9 +2,10 @@ package run
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
-	"distsim/internal/mistakes"
+	"distsim/internal/evidence"
 	"distsim/sim"
 )
 
@@ -48,12 +49,12 @@ const inGuests = "a guest that prints, hashes or sorts a memory address, or argu
 // agree, and no node has changed a message that another one could still see.
 func Retrace(first *Result, again func(Options) (*Result, error), closely bool) (*Unsteady, error) {
 	again = uncached(again)
-	second, err := again(Options{scrutiny: scrutiny{mistakes.Messages, first}})
+	second, err := again(Options{Shortcuts: evidence.Shortcuts{Messages: true}, scrutiny: scrutiny{earlier: first}})
 	if err != nil {
 		return nil, err
 	}
-	if text := second.mistakes.Frozen; text != "" {
-		return &Unsteady{Divergence: sim.Divergence{Message: text}, Property: frozenProperty}, nil
+	if i := slices.IndexFunc(second.Findings, isFrozen); i >= 0 && !slices.ContainsFunc(first.Findings, isFrozen) {
+		return &Unsteady{Divergence: sim.Divergence{Message: second.Findings[i].Detail}, Property: frozenProperty}, nil
 	}
 	u, err := compareRuns(first, second, again, closely)
 	if u != nil {
@@ -61,6 +62,8 @@ func Retrace(first *Result, again func(Options) (*Result, error), closely bool) 
 	}
 	return u, err
 }
+
+func isFrozen(f Finding) bool { return f.Property == frozenProperty }
 
 func compareRuns(first, second *Result, again func(Options) (*Result, error), closely bool) (_ *Unsteady, err error) {
 	if second.Hash == first.Hash && second.Verdict() != first.Verdict() {

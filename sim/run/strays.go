@@ -50,8 +50,8 @@ func (s *strays) enter() {
 		s.second.Store(true)
 		runtime.Goexit()
 	}
-	if s.stepWaits() && !s.second.Load() {
-		joined.Add(1)
+	if uses := s.awaitStep(); uses > 0 && !s.over.Load() && !s.second.Load() {
+		joined.Add(uses)
 		s.waiting.Store(nil)
 		return
 	}
@@ -79,15 +79,19 @@ func isScheduled(f runtime.Frame) bool {
 		func(prefix string) bool { return strings.HasPrefix(f.Function, prefix) })
 }
 
-// stepWaits reports whether the run blocks before its step ends.
-func (s *strays) stepWaits() bool {
-	for i := 0; i < mostPolls && !s.over.Load(); i++ {
-		if s.othersAreBlocked() {
-			return !s.over.Load()
+// awaitStep waits until the run blocks or is over, and returns for how many uses that counts; 0 if it is over. A step that
+// does neither may be waiting in another way, such as for a mutex. That proves nothing, and is too slow to ask again.
+func (s *strays) awaitStep() int64 {
+	for range mostPolls {
+		switch {
+		case s.over.Load():
+			return 0
+		case s.othersAreBlocked():
+			return 1
 		}
 		time.Sleep(time.Millisecond)
 	}
-	return false
+	return trustedAfter
 }
 
 // othersAreBlocked looks at the run's goroutine and those that descend from it, apart from the caller.

@@ -24,9 +24,9 @@ func (r *runner) failedItself(t testing.TB) checker.Result {
 	return checker.Result{Property: testProperty, Verdict: checker.Violated, Detail: detail}
 }
 
-// failsTest calls f, and reports whether that has failed the test. A subtest fails its parents too, so beside other
+// failsTest calls f, and reports whether that has failed or skipped the test. A subtest fails its parents too, so beside other
 // runs only the subtest itself can tell.
-func (r *runner) failsTest(t testing.TB, a attempt, f func()) bool {
+func (r *runner) failsTest(t testing.TB, a attempt, f func()) (failed, skipped bool) {
 	watched := t
 	if !a.parallel && !r.root.Failed() {
 		watched = r.root
@@ -36,10 +36,10 @@ func (r *runner) failsTest(t testing.TB, a attempt, f func()) bool {
 	}
 	before := watched.Failed()
 	exited := apart(f)
-	return watched.Failed() != before || exited && !r.skipped(t)
+	failed = watched.Failed() != before
+	skipped = exited && !failed && (t.Skipped() || r.root.Skipped())
+	return failed || exited && !skipped, skipped
 }
-
-func (r *runner) skipped(t testing.TB) bool { return t.Skipped() || r.root.Skipped() }
 
 // forgetFailure clears the flag of a failed test, and reports whether it could. Package testing has no other way to
 // notice a second call of t.Error.

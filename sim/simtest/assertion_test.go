@@ -4,6 +4,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -37,6 +38,15 @@ func assertingClient(server func() sim.Node) func(t *testing.T) {
 func init() {
 	properties["asserting client"] = assertingClient(forgetful)
 	properties["content client"] = assertingClient(durable)
+	properties["skipping once"] = func(t *testing.T) {
+		var skip sync.Once
+		Check(t, storm, func(w *sim.World) {
+			serve(forgetful)(t, w)
+			w.AddClient(sim.Go(func(*sim.Proc) { skip.Do(t.SkipNow) }))
+		})
+	}
+	properties["sharing a slice"] = sharing(func(row []int) sim.Message { return row })
+	properties["sharing a pointer"] = sharing(func(row []int) sim.Message { return &row[0] })
 	properties["idle machine"] = func(t *testing.T) {
 		CheckStateMachine(t, Standard(), machineOf(durable), func(*rapid.T, *Cluster[ask]) {})
 	}
@@ -92,4 +102,32 @@ func TestNumberedSeedsEvaluateTheAssertionsOfActions(t *testing.T) {
 
 func TestAnActionIsToldWhichTToUse(t *testing.T) {
 	newModule(t).fails(t, "machine with the wrong t", "", "assert with the *rapid.T")
+}
+
+func TestASkippedCheckHidesNoLaterFailure(t *testing.T) {
+	newModule(t).fails(t, "skipping once", "RAPID_SEED=1 SIM_SHRINK=0", "linearizable violated")
+}
+
+// sharing has a client that changes what it has sent.
+func sharing(message func(row []int) sim.Message) func(t *testing.T) {
+	return func(t *testing.T) {
+		Check(t, calm(), func(w *sim.World) {
+			serve(durable)(t, w)
+			w.AddClient(sim.Go(func(p *sim.Proc) {
+				row := []int{1}
+				p.Send(sim.Server(1), message(row))
+				row[0]++
+			}))
+		})
+	}
+}
+
+func TestASharedMessageLeavesAPlan(t *testing.T) {
+	m := newModule(t)
+	write(t, filepath.Join(m.dir, "go.mod"), "module distsim/sim/simtest\n") // only the nodes of the package under test are watched
+	file, _ := m.replayed(t, m.fails(t, "sharing a slice", "RAPID_SEED=1", "frozen violated"))
+	m.fails(t, "sharing a slice", "SIM_PLAN="+file, "two nodes share a message", "exact replay")
+	m.know(t, accepting(submatch(t, m.fails(t, "sharing a slice", "SIM_SHRINK=0"), `cause: (frozen.*)`)))
+	m.passes(t, "sharing a slice", "RAPID_SEED=1 RAPID_CHECKS=5", "another plan still fails")
+	m.passes(t, "sharing a pointer", "RAPID_SEED=1 RAPID_CHECKS=5", "passes now", "through a message")
 }

@@ -1,6 +1,7 @@
 package simtest
 
 import (
+	"errors"
 	"fmt"
 	"testing"
 
@@ -49,13 +50,15 @@ func (r *runner) judge(t testing.TB, a attempt) (*Outcome, hunt.Standing, error)
 	tr, err := r.execute(t, a, run.Options{Records: a.whole, Cells: r.control(a)})
 	r.skipUnsupported(t, err)
 	isSeed := a.job.Kind == hunt.Seeds
-	if r.skipped(t) && isSeed {
-		r.seen.skip()
+	if err == errSkipped {
+		if isSeed {
+			r.seen.skip()
+		} else if a.whole {
+			say(t, fmt.Sprintf("simtest: %s was skipped, so nothing was checked\n", t.Name()))
+		}
+		return nil, hunt.IsPassed, nil
 	}
-	if r.skipped(t) && a.whole {
-		say(t, fmt.Sprintf("simtest: %s was skipped, so nothing was checked\n", t.Name()))
-	}
-	if err != nil || r.skipped(t) {
+	if err != nil {
 		return nil, hunt.IsPassed, err
 	}
 	o := tr.outcome()
@@ -66,15 +69,17 @@ func (r *runner) judge(t testing.TB, a attempt) (*Outcome, hunt.Standing, error)
 		r.seen.enter(o)
 	}
 	onlyCounted := isSeed && hunt.OutOfBudget(o.Result) && !o.Result.Verdict().Broken()
-	if o.Failed() && !onlyCounted && r.failsTest(t, a, func() { o = r.chooseFailure(o.recorded(tr), tr, a) }) {
-		o.troubled, o.asserted = true, true
+	if o.Failed() && !onlyCounted {
+		if failed, _ := r.failsTest(t, a, func() { o = r.chooseFailure(o.recorded(tr), tr, a) }); failed {
+			o.troubled, o.asserted = true, true
+		}
 	}
 	return o, r.enter(o, a, false), nil
 }
 
 // execute runs a plan. The trial is nil if the test has ended itself before that.
 func (r *runner) execute(t testing.TB, a attempt, opt run.Options) (tr *trial, err error) {
-	asserted := r.failsTest(t, a, func() {
+	asserted, skipped := r.failsTest(t, a, func() {
 		if tr, err = r.cfg.trial(a.plan, r.builder(t), opt); err == nil {
 			r.warnOfControl()
 			err = tr.Run()
@@ -84,8 +89,13 @@ func (r *runner) execute(t testing.TB, a attempt, opt run.Options) (tr *trial, e
 		tr.told, tr.asserted = true, true
 		tr.Find(r.failedItself(t))
 	}
+	if skipped {
+		err = errSkipped
+	}
 	return tr, err
 }
+
+var errSkipped = errors.New("the test has skipped a run that it made before")
 
 // report fails the test with a failed run.
 func (r *runner) report(t testing.TB, o *Outcome, a attempt) {

@@ -170,11 +170,9 @@ func (h *inputSearch) extentOf(plan faults.Plan) extent {
 		return x
 	}
 	bare := faults.Plan{Version: faults.Version, Params: plan.Params, Seed: plan.Seed, Calm: true, Faults: []faults.Entry{}}
-	apart(func() {
-		if r, err := h.candidate(h.t, bare, run.Options{}); err == nil {
-			h.extents[text] = extent{[2]int{len(r.Servers), r.WorkloadClients()}, len(r.Operations), r.End}
-		}
-	})
+	if r := h.quietly(h.t, bare, run.Options{}); r != nil {
+		h.extents[text] = extent{[2]int{len(r.Servers), r.WorkloadClients()}, len(r.Operations), r.End}
+	}
 	return h.extents[text]
 }
 

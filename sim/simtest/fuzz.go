@@ -21,7 +21,7 @@ import (
 // A failing plan is shrunk, reported and saved in testdata/sim/<Fuzz…>, to be replayed with SIM_PLAN.
 //
 // Plain go test runs the corpus in testdata/fuzz/<Fuzz…>. It also does what Run does, with at most 30 seeds unless the
-// environment asks for more.
+// environment asks for more. Package testing forbids the use of f in a run, so nodes assert with a panic.
 func Fuzz(f *testing.F, cfg Config, build func(w *sim.World)) {
 	f.Helper()
 	h := &finds{search: newSearch(f, cfg, build)}

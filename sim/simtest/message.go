@@ -117,7 +117,9 @@ func (m *message) mistakes(depth int) {
 		m.line(depth, "check this first: %s", late)
 	}
 	for _, x := range m.o.mistakes {
-		m.line(depth, "check this first: %s", x.Text)
+		if x.Text != m.o.Findings[0].Detail {
+			m.line(depth, "check this first: %s", x.Text)
+		}
 	}
 }
 

@@ -71,9 +71,8 @@ func (r *runner) excused(t testing.TB, file string, small faults.Plan) bool {
 func (r *runner) passesNearby(t testing.TB, file string, saved faults.Plan, o *Outcome) bool {
 	t.Helper()
 	name, original := r.original(t, file, saved)
-	v := hunt.Nearby{Saved: saved, Passed: o.Result, Original: original}.Find(func(plan faults.Plan) (result *run.Result) {
-		apart(func() { result, _ = r.candidate(t, plan, run.Options{}) })
-		return result
+	v := hunt.Nearby{Saved: saved, Passed: o.Result, Original: original}.Find(func(plan faults.Plan) *run.Result {
+		return r.quietly(t, plan, run.Options{})
 	})
 	if v == nil {
 		return true

@@ -56,7 +56,8 @@ func (r *runner) answerOnce(t testing.TB, a attempt, opt run.Options) (result *r
 		if tr, err = r.execute(t, a, opt); tr == nil {
 			return
 		}
-		if r.skipped(t) && !tr.asserted {
+		if err == errSkipped {
+			err = nil
 			tr.Find(checker.Result{Property: testProperty, Verdict: checker.Unknown, Detail: r.site.test + " was skipped, so nothing was checked"})
 		}
 		result = tr.shown()
@@ -66,7 +67,7 @@ func (r *runner) answerOnce(t testing.TB, a attempt, opt run.Options) (result *r
 	} else {
 		once(t) // a fuzz target has no subtests before it fuzzes
 	}
-	if result == nil && err == nil {
+	if result == nil && (err == nil || err == errSkipped) {
 		err = fmt.Errorf("%s stopped while building the world for seed %d; %s", t.Name(), a.plan.Seed, showsMessages)
 	}
 	return result, err

@@ -260,6 +260,12 @@ func (r *runner) candidate(t testing.TB, plan faults.Plan, opt run.Options) (*ru
 	return r.cfg.result(plan, r.builder(t), opt)
 }
 
+// quietly is candidate for a run that the test may end. It returns nil if there is no result.
+func (r *runner) quietly(t testing.TB, plan faults.Plan, opt run.Options) (result *run.Result) {
+	apart(func() { result, _ = r.candidate(t, plan, opt) })
+	return result
+}
+
 // keepSmall stores a small plan beside the whole one.
 func (s site) keepSmall(whole string, plan faults.Plan) (file string, err error) {
 	file = free(strings.TrimSuffix(whole, ".yaml")+"-small", plan)

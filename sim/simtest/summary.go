@@ -76,6 +76,7 @@ func (r *runner) sum(t *testing.T) {
 		r.seen.fail(t, sweep, r.runs())
 	}
 	r.keepWarnings(t)
+	r.hunt.AddWarnings(&r.seen.coverage)
 	summary := r.seen.covered(r.cfg)
 	if sweep.Undecided.Count > 0 {
 		summary += labelledLines("undecided", []string{sweep.Undecided.Describe(sweep.Ran)})
@@ -120,6 +121,8 @@ func (r *runner) noteEnding(t testing.TB) {
 	t.Helper()
 	why, limits := r.hunt.Ending, r.hunt.Limits
 	switch {
+	case why == hunt.BudgetSpent && !limits.CPU.Default:
+		r.seen.StoppedBy = r.hunt.StoppedBy()
 	case why == hunt.BudgetSpent:
 		r.seen.StoppedBy = r.hunt.StoppedBy() + advice.RunMoreSeeds.After("; ", r.cfg.audience)
 	case why != hunt.DeadlineNear:

@@ -20,6 +20,7 @@ type Root struct {
 type Report struct {
 	Warnings   []string // at most one of a kind, with the place and the remedy
 	Goroutines bool     // it may start some
+	Locks      bool     // it takes a lock outside its fields, or uses atomics, so other goroutines may be changing its memory
 }
 
 // scan follows code by names. A method counts once both its type and its name have been seen.
@@ -185,7 +186,11 @@ func (s *scan) walk(f *file, code ast.Node) {
 
 func (s *scan) selects(f *file, e *ast.SelectorExpr) {
 	name := e.Sel.Name
+	if _, outer := f.outerVariable(e); outer && (name == "Lock" || name == "RLock") {
+		s.Locks = true
+	}
 	if x, ok := e.X.(*ast.Ident); ok && x.Obj == nil && f.imports[x.Name] != "" {
+		s.Locks = s.Locks || f.imports[x.Name] == "sync/atomic"
 		if k, ok := kindOf(f.imports[x.Name], name); ok {
 			s.found(k, f, e, "uses "+x.Name+"."+name)
 		}
