@@ -89,7 +89,7 @@ func (c Config) Without(kinds ...faults.Kind) Config {
 	}
 	omits := c.roundMode() == faults.RoundsOn || c.roundMode() == faults.RoundsWithinMost
 	if omits && slices.Contains(kinds, "filter") {
-		c.Faults.RoundMode = faults.RoundsWithoutOmission
+		c.Faults.RoundMode, c.noFilters = faults.RoundsWithoutOmission, true
 	}
 	c.Faults.Kinds = slices.DeleteFunc(slices.Clone(c.Faults.Kinds), func(k faults.Kind) bool { return slices.Contains(kinds, k) })
 	c.Faults.ClientKinds = slices.DeleteFunc(slices.Clone(c.Faults.ClientKinds), func(k faults.Kind) bool { return slices.Contains(kinds, k) })
@@ -98,6 +98,9 @@ func (c Config) Without(kinds ...faults.Kind) Config {
 
 // roundMode is Faults.RoundMode, or its default: a test that replaces the Faults of Standard keeps its rounds.
 func (c Config) roundMode() faults.RoundMode {
+	if c.noFilters && c.Faults.RoundMode != faults.RoundsOff {
+		return faults.RoundsWithoutOmission
+	}
 	if c.VarySeeds && c.Faults.RoundMode == faults.RoundsByDefault {
 		return faults.RoundsOn
 	}

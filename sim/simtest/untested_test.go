@@ -10,6 +10,7 @@ import (
 	"distsim/checker/service"
 	"distsim/checker/spec"
 	"distsim/checker/txn"
+	"distsim/faults"
 	"distsim/sim"
 	"distsim/sim/history/ops"
 )
@@ -80,5 +81,13 @@ func TestOperationsWithoutACheckerGetAWarning(t *testing.T) {
 		if got := s.unjudged(cfg.complete()); (got == nil) != (cfg.Judge != nil) {
 			t.Errorf("with the properties %v: got %q", s.Properties, got)
 		}
+	}
+}
+
+func TestReplacingTheFaultsKeepsFiltersOff(t *testing.T) {
+	cfg := Standard().Without("filter")
+	cfg.Faults = Standard().Faults
+	if got := cfg.roundMode(); got != faults.RoundsWithoutOmission {
+		t.Errorf("got the mode %v, want rounds without omission", got)
 	}
 }

@@ -319,7 +319,7 @@ func maelstromFacts(r *maelstromReport, v scenarios.Values) []fact {
 // showMaelstromFailure shrinks and explains a failure, or shows the log of the node that has failed.
 func (a *app) showMaelstromFailure(plans *failure.Finds, x *maelstromFailure, f *maelstromFlags) error {
 	if changed := x.again.Result.ChangedFiles(x.Plan.Expect); !x.Repeats && changed != "" {
-		a.out.printf("\nA second run of seed %d had another trace, but %s.\nKeep files that change, such as logs, out of the program's folder.\n", x.Seed, printable(changed))
+		a.out.printf("\nA second run of seed %d had another trace (%s).\nKeep files that change, such as logs, out of the program's folder.\n", x.Seed, printable(changed))
 	} else if !x.Repeats {
 		a.out.printf("\nThe failure DOES NOT REPEAT: a second run of seed %d took another course. The program depends on something\n"+
 			"that the simulator does not control, such as a file, a socket or a native extension.\n", x.Seed)
