@@ -44,51 +44,51 @@ type Fault interface {
 }
 
 // All lists the kinds of faults as zero values, in the order of planning.
-func All() []Fault {
-	return []Fault{
-		Partition{},
-		PartitionOneWay{},
-		Isolate{},
-		Loss{},
-		Delay{},
-		Duplicate{},
-		Reorder{},
-		Corrupt{},
-		Bandwidth{},
-		Bridge{},
-		MajoritiesRing{},
-		Hold{},
-		Clog{},
-		SwizzleClog{},
-		Flap{},
-		Filter{},
-		Crash{},
-		Pause{},
-		Slow{},
-		Wipe{},
-		Upgrade{},
-		ClockDrift{},
-		ClockStep{},
-		ClockOffset{},
-		ClockSlew{},
-		ClockFreeze{},
-		SyncFail{},
-		PhantomWrite{},
-		Misdirect{},
-		ReadError{},
-		DiskFull{},
-		DiskStall{},
-		BitRot{},
-		Straggler{},
-		Stall{},
-		Terminate{},
-		KillChild{},
-		HoldConnection{},
-		ResetConnection{},
-		DropConnection{},
-		Freeze{},
-		Recreate{},
-	}
+func All() []Fault { return slices.Clone(everyKind) }
+
+var everyKind = []Fault{
+	Partition{},
+	PartitionOneWay{},
+	Isolate{},
+	Loss{},
+	Delay{},
+	Duplicate{},
+	Reorder{},
+	Corrupt{},
+	Bandwidth{},
+	Bridge{},
+	MajoritiesRing{},
+	Hold{},
+	Clog{},
+	SwizzleClog{},
+	Flap{},
+	Filter{},
+	Crash{},
+	Pause{},
+	Slow{},
+	Wipe{},
+	Upgrade{},
+	ClockDrift{},
+	ClockStep{},
+	ClockOffset{},
+	ClockSlew{},
+	ClockFreeze{},
+	SyncFail{},
+	PhantomWrite{},
+	Misdirect{},
+	ReadError{},
+	DiskFull{},
+	DiskStall{},
+	BitRot{},
+	Straggler{},
+	Stall{},
+	Terminate{},
+	KillChild{},
+	HoldConnection{},
+	ResetConnection{},
+	DropConnection{},
+	Freeze{},
+	Recreate{},
 }
 
 // Kinds lists the names of all faults.
@@ -102,7 +102,7 @@ func Kinds() []Kind {
 
 // OfKind is the zero fault of a kind, for Fields to fill in.
 func OfKind(k Kind) (Fault, bool) {
-	for _, f := range All() {
+	for _, f := range everyKind {
 		if f.Kind() == k {
 			return f, true
 		}

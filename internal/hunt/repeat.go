@@ -88,6 +88,7 @@ func sharesBoot(r Result) bool {
 // Retrace carries out a job to repeat. It runs the highest seed first: what earlier runs have left behind then differs
 // from the first time. It returns the first run that does not repeat, which fails the hunt, or nil.
 func (s *Session) Retrace(again func(faults.Plan, run.Options) (*run.Result, error)) (*run.Result, *run.Unsteady, error) {
+	defer func() { s.first = nil }() // their worlds would make collections more frequent
 	slices.SortFunc(s.first, func(a, b Result) int { return cmp.Compare(a.Seed, b.Seed) })
 	for i, first := range slices.Backward(s.first) {
 		plan := first.Plan

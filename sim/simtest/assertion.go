@@ -26,7 +26,7 @@ func (r *runner) failedItself(t testing.TB) checker.Result {
 
 // failsTest calls f, and reports whether that has failed or skipped the test. A subtest fails its parents too, so beside other
 // runs only the subtest itself can tell.
-func (r *runner) failsTest(t testing.TB, a attempt, f func()) (failed, skipped bool) {
+func (r *runner) failsTest(t testing.TB, a attempt, f func() (exited bool)) (failed, skipped bool) {
 	watched := t
 	if !a.parallel && !r.root.Failed() {
 		watched = r.root
@@ -35,7 +35,7 @@ func (r *runner) failsTest(t testing.TB, a attempt, f func()) (failed, skipped b
 		defer r.root.Fail()
 	}
 	before := watched.Failed()
-	exited := apart(f)
+	exited := f()
 	failed = watched.Failed() != before
 	skipped = exited && !failed && (t.Skipped() || r.root.Skipped())
 	return failed || exited && !skipped, skipped

@@ -70,20 +70,22 @@ func (r *runner) judge(t testing.TB, a attempt) (*Outcome, hunt.Standing, error)
 	}
 	onlyCounted := isSeed && hunt.OutOfBudget(o.Result) && !o.Result.Verdict().Broken()
 	if o.Failed() && !onlyCounted {
-		if failed, _ := r.failsTest(t, a, func() { o = r.chooseFailure(o.recorded(tr), tr, a) }); failed {
+		record := func() { o = r.chooseFailure(o.recorded(tr), tr, a) }
+		if failed, _ := r.failsTest(t, a, func() bool { return apart(record) }); failed {
 			o.troubled, o.asserted = true, true
 		}
 	}
 	return o, r.enter(o, a, false), nil
 }
 
-// execute runs a plan. The trial is nil if the test has ended itself before that.
+// execute runs a plan. The trial may be nil after an error.
 func (r *runner) execute(t testing.TB, a attempt, opt run.Options) (tr *trial, err error) {
-	asserted, skipped := r.failsTest(t, a, func() {
+	asserted, skipped := r.failsTest(t, a, func() (exited bool) {
 		if tr, err = r.cfg.trial(a.plan, r.builder(t), opt); err == nil {
 			r.warnOfControl()
-			err = tr.Run()
+			exited, err = tr.Try()
 		}
+		return exited
 	})
 	if asserted && tr != nil { // its run is not repeated to record it, or the test would say everything twice
 		tr.told, tr.asserted = true, true
