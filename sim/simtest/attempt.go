@@ -46,9 +46,11 @@ func (r *runner) try(t testing.TB, a attempt) (passed *Outcome) {
 
 // judge runs a plan, records it if it fails, and enters it in the hunt. The outcome is nil if the test has skipped the run.
 func (r *runner) judge(t testing.TB, a attempt) (*Outcome, hunt.Standing, error) {
-	t.Helper()
 	tr, err := r.execute(t, a, run.Options{Records: a.whole, Cells: r.control(a)})
-	r.skipUnsupported(t, err)
+	if err != nil {
+		t.Helper()
+		r.skipUnsupported(t, err)
+	}
 	isSeed := a.job.Kind == hunt.Seeds
 	if err == errSkipped {
 		if isSeed {

@@ -141,7 +141,6 @@ func (h *search) abortOn(err error) {
 
 // isOver does what is due between two checks, and reports whether the hunt wants no more.
 func (h *search) isOver(t *testing.T) bool {
-	t.Helper()
 	if h.hunt.RepeatIsDue() {
 		h.abortOn(h.retrace(t))
 	}

@@ -57,6 +57,7 @@ type measurement struct {
 func (c resolved) measure(build func(w *sim.World)) *measured {
 	m := c.measured
 	m.once.Do(func() {
+		c := c // only this copy escapes, so later calls allocate nothing
 		take := func(build func(*sim.World)) (x measurement, keep bool) {
 			x.Scale, x.Control = timescale.Measure(c.measurable(build), &m.idle)
 			return x, x.Control.Coverage != nil && !x.Control.Failed && (x.Control.Baseline == nil || x.Control.Baseline.Ended == "")

@@ -46,8 +46,8 @@ func say(t testing.TB, text string) {
 
 // must ends the test with an error, if there is one.
 func must(t T, err error) {
-	t.Helper()
 	if err != nil {
+		t.Helper()
 		fatalf(t, "simtest: %v", err)
 	}
 }
