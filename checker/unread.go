@@ -28,19 +28,23 @@ func byOmission(s anySpec, view []history.Op, limit allowance) finding {
 	return f
 }
 
-// withoutUnread drops each operation of unknown outcome that has a value which no other input has and no output shows.
+// withoutUnread drops each operation of unknown outcome that has a value which no other input has in that field, and no output shows.
 // Only those fields of inputs count of which outputs show some such value.
 func withoutUnread(view []history.Op) []history.Op {
 	if len(view) >= longHistory { // the cost is quadratic
 		return view
 	}
+	type use struct {
+		field int
+		atom  string
+	}
 	var outputs []string
-	inputs, uses := make([][]string, len(view)), map[string]int{}
+	inputs, uses := make([][]string, len(view)), map[use]int{}
 	for i := range view {
 		outputs = appendAtoms(outputs, reflect.ValueOf(outputOf(&view[i])), valueDepth)
 		inputs[i] = fieldAtoms(inputOf(&view[i]))
-		for _, atom := range inputs[i] {
-			uses[atom]++
+		for field, atom := range inputs[i] {
+			uses[use{field, atom}]++
 		}
 	}
 	shown := strings.Join(outputs, "\x00")
@@ -48,7 +52,7 @@ func withoutUnread(view []history.Op) []history.Op {
 	for i, atoms := range inputs {
 		for field, atom := range atoms {
 			switch {
-			case atom == "" || uses[atom] > 1:
+			case atom == "" || uses[use{field, atom}] > 1:
 			case strings.Contains(shown, atom):
 				isRead[field] = true
 			default:

@@ -119,6 +119,11 @@ func (s *Session) retrace(first *run.Result, closely bool, again func(run.Option
 		}
 		isNew := func(c cause.Cause) bool { return s.Known.Find(c.Names) == nil }
 		if len(r.Findings) > len(first.Findings) && !slices.ContainsFunc(cause.Of(r, nil), isNew) {
+			for _, c := range cause.Of(r, nil) {
+				if !slices.Contains(s.Known.Find(c.Names).Seeds, r.Plan.Seed) {
+					s.Known.CountSeed(r.Plan.Seed, []cause.Names{c.Names})
+				}
+			}
 			opt.Shortcuts.Messages = false
 			return again(opt)
 		}

@@ -1,6 +1,7 @@
 package mistakes
 
 import (
+	"cmp"
 	"fmt"
 	"path"
 	"runtime"
@@ -59,7 +60,7 @@ func (m *messages) Send(to sim.NodeID, msg sim.Message, _ bool) {
 
 // note keeps the regions of a message.
 func (m *messages) note(sent parcel, msg sim.Message) {
-	regions := slices.DeleteFunc(regionsOf(msg, false), func(r region) bool { return r.mutex != nil }) // shared on purpose
+	regions := regionsOf(msg, false)
 	for _, r := range regions[:min(len(regions), mostOfMessage)] {
 		p := sent
 		p.region, p.asSent = r, m.digest(r)
@@ -108,7 +109,7 @@ func (m *messages) EndStep(completed bool) {
 			return
 		}
 		before := p.sum
-		m.safely(func() { p.sum = m.digest(p.region) })
+		m.safely(func() { p.sum = cmp.Or(m.digest(p.region), before) })
 		if p.sum != before && completed {
 			m.alone(func() { m.findKeeper(p) })
 		}

@@ -116,6 +116,14 @@ func TestSharedMessages(t *testing.T) {
 		{"kept by the receiver", replicas(replica{}), "^frozen.*table.Rows @, and n1 changed it while n2 kept it in mistakes_test.replica.rows"},
 		{"kept by the sender", replicas(replica{receiverEdits: true}), "^frozen.*n2 changed it while n1 kept it"},
 		{"in flight", replicas(replica{keepsCopy: true, editsAtOnce: true}), "^frozen.*changed before n2 received it"},
+		{"tagged as harmless", servers(2, sim.Go(func(p *sim.Proc) {
+			entries := make([]struct {
+				acks int `sim:"shared"`
+			}, 1)
+			p.Send(sim.Server(2), entries)
+			entries[0].acks++
+			p.Sleep(time.Millisecond)
+		})), ""},
 		{"handed over", replicas(replica{sendsCopy: true, receiverEdits: true, editsAtOnce: true}), ""},
 		{"reused after its delivery", replicas(replica{keepsCopy: true}), ""},
 	} {

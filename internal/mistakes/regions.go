@@ -229,7 +229,7 @@ func digest(v reflect.Value) (sum uint64) {
 		if t := traitsOf(v.Type()); t.opaque || t.locked {
 			return 0
 		}
-		for i := range v.NumField() {
+		for _, i := range traitsOf(v.Type()).fields {
 			sum = mix(sum, digest(v.Field(i)))
 		}
 	}

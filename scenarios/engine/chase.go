@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/cause"
 	"distsim/internal/hunt"
 	"distsim/sim"
 	"distsim/sim/run"
@@ -184,14 +185,21 @@ func (c *chase) repeat() {
 	if h.Simctl.Notef != nil && c.session.RepeatIsCostly() {
 		h.Simctl.Notef("running a seed again without the cache of boots, to check that it repeats")
 	}
+	c.loop.Lock() // it may count known causes, which the journal reads
 	first, unsteady, err := c.session.Retrace(func(plan faults.Plan, o run.Options) (*run.Result, error) {
 		return h.Scenario.execute(plan, o, Options{Drawn: h.Drawn, blackBox: h.BlackBox})
 	})
+	c.loop.Unlock()
 	c.err = err
 	if unsteady == nil {
 		return
 	}
 	x := Failure{Seed: first.Plan.Seed, Property: unsteady.Property, Cause: unsteady.Property, Detail: unsteady.String(), Plan: first.Recorded(), Report: reportOf(first)}
+	for _, named := range cause.Of(first, nil) {
+		if named.Finding.Property == x.Property {
+			x.Cause, x.NarrowCause = named.Released, named.Narrow
+		}
+	}
 	c.loop.Lock()
 	c.rep.Failures, c.differs = slices.Insert(c.rep.Failures, 0, x), nil
 	c.told.failures++

@@ -128,6 +128,6 @@ func TestASharedMessageLeavesAPlan(t *testing.T) {
 	file, _ := m.replayed(t, m.fails(t, "sharing a slice", "RAPID_SEED=1", "frozen violated"))
 	m.fails(t, "sharing a slice", "SIM_PLAN="+file, "two nodes share a message", "exact replay")
 	m.know(t, accepting(submatch(t, m.fails(t, "sharing a slice", "SIM_SHRINK=0"), `cause: (frozen.*)`)))
-	m.passes(t, "sharing a slice", "RAPID_SEED=1 RAPID_CHECKS=5", "another plan still fails")
+	m.passes(t, "sharing a slice", "RAPID_SEED=1 RAPID_CHECKS=5", "only known failures", "in 3 of 5 seeds")
 	m.passes(t, "sharing a pointer", "RAPID_SEED=1 RAPID_CHECKS=5", "passes now", "through a message")
 }

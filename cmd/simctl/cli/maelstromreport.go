@@ -130,8 +130,11 @@ func (r *maelstromReport) keepWhatCounts(rep *scenarios.HuntReport, f *maelstrom
 	if f.hunt.shard.IsValid() {
 		r.Shard = rep
 		r.plans.Hunt.Conclude(rep)
-		// The hash of a script covers the names of the files beside it, such as the report of this shard.
-		f.hunt.set = slices.DeleteFunc(slices.Clone(f.hunt.set), func(v scenarios.Value) bool { return v.Name == "hash" })
+		traced := slices.Contains(f.hunt.set, scenarios.Value{Name: "native", Text: "true"})
+		f.hunt.set = append(slices.Clone(f.hunt.set), scenarios.Value{Name: "strict", Text: fmt.Sprint(f.strict)})
+		if traced { // its hash covers the names of the files beside it, such as the report of this shard
+			f.hunt.set = slices.DeleteFunc(f.hunt.set, func(v scenarios.Value) bool { return v.Name == "hash" })
+		}
 		f.hunt.nameShard(r.plans.Subject, rep)
 	}
 	if err := r.plans.Finish(rep); err != nil {
