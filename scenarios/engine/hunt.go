@@ -112,6 +112,7 @@ func (h *Hunt) sweep(ctx context.Context) (*HuntReport, error) {
 	h.forecast()
 	c.tell()
 	c.run(ctx)
+	rep.Setback = cmp.Or(rep.Setback, c.differs)
 	c.tell()
 	if h.Save != nil {
 		h.Save(c.state(c.err == nil && ctx.Err() == nil && len(rep.Stuck) == 0))
@@ -128,7 +129,6 @@ func (h *Hunt) sweep(ctx context.Context) (*HuntReport, error) {
 	}
 	c.update()
 	c.session.AddWarnings(&rep.Coverage)
-	rep.Setback = cmp.Or(rep.Setback, c.differs)
 	rep.Causes = rep.CausesOf(rep.Groups())
 	rep.Covered = "none"
 	if rep.Ran > 0 {
