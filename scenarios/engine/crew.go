@@ -18,7 +18,7 @@ type Crew func(ctx context.Context, enter func(*Batch) (more bool, err error)) e
 
 // Setback is a fault of the code under test that no run can report, and that ends a hunt.
 type Setback struct {
-	Kind   string `json:"kind"` // fatal: its process dies; nondeterministic: two processes disagree
+	Kind   string `json:"kind"` // fatal: its process dies; nondeterministic: two processes disagree; frozen: nodes share a message
 	From   uint64 `json:"from"` // the seeds
 	To     uint64 `json:"to"`
 	Detail string `json:"detail"`

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"math"
+	"strings"
 
 	"distsim/cmd/simfleet/broker"
 	"distsim/scenarios"
@@ -40,6 +41,9 @@ func recheckOf(r *scenarios.HuntReport) recheck {
 		if x.Property == run.DeterministicProperty {
 			return recheck{&scenarios.Setback{Kind: "nondeterministic", From: x.Seed, To: x.Seed,
 				Detail: fmt.Sprintf("seed %d is not deterministic: %s", x.Seed, x.Detail)}}
+		}
+		if strings.HasPrefix(x.Cause, "frozen: two nodes share") { // which only a repeated seed shows, so no batch has it
+			return recheck{&scenarios.Setback{Kind: x.Property, From: x.Seed, To: x.Seed, Detail: fmt.Sprintf("seed %d: %s", x.Seed, x.Detail)}}
 		}
 	}
 	return recheck{r.Setback}
