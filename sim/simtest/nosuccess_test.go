@@ -61,7 +61,9 @@ func standardKV() Config {
 }
 
 func TestStandardReportsOnlyEffectiveFaults(t *testing.T) {
-	output := newModule(t).passes(t, "standard", "", "faults      ", "operations  50 (", "not tested  faults that never took effect: ")
+	const onlyWrites = "warning     in the first 50 runs, every successful operation returned ok"
+	output := newModule(t).passes(t, "standard", "", "faults      ", "operations  50 (", "not tested  ", "  faults that never took effect: ", onlyWrites)
+	output = strings.Replace(output, onlyWrites, "", 1)
 	for _, noise := range []string{"warning", "skipped", "no effect"} {
 		if strings.Contains(output, noise) {
 			t.Errorf("the output has %q:\n%s", noise, output)
