@@ -74,7 +74,8 @@ func otherGuestRuns(s reduce.Subject, judge *reduce.Judge, failing *run.Result, 
 		if err != nil {
 			return
 		}
-		if work += r.Work(); hashes[r.Hash] {
+		work += r.Work()
+		if hashes[r.Hash] {
 			return
 		}
 		hashes[r.Hash] = true
