@@ -56,6 +56,10 @@ type Plan struct {
 
 	// MinChaos is how long the fault phase lasts at least, even beyond the system's limit. Zero leaves that to the system.
 	MinChaos time.Duration
+
+	// Comments are written into a file beside the faults and overrides that print as their keys. They have no
+	// effect on the run, and reading a file ignores them.
+	Comments map[string]string `json:"-"`
 }
 
 // Rules resolves the field Semantics. It is not part of the API.
@@ -195,7 +199,7 @@ func Verdicts() []string { return []string{"holds", "violated", "unknown", "stal
 // Clone is a copy that shares nothing that either may change.
 func (p Plan) Clone() Plan {
 	p.Params, p.Faults, p.Overrides = slices.Clone(p.Params), slices.Clone(p.Faults), slices.Clone(p.Overrides)
-	p.Quotas = slices.Clone(p.Quotas)
+	p.Quotas, p.Comments = slices.Clone(p.Quotas), maps.Clone(p.Comments)
 	if p.Workload != nil {
 		p.Workload = p.Workload.clone()
 	}

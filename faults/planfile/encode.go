@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 	"unicode/utf8"
@@ -21,7 +22,7 @@ func Encode(p faults.Plan) ([]byte, error) {
 	if err := p.Check(); err != nil {
 		return nil, fmt.Errorf("this plan cannot be written: %w", err)
 	}
-	var w writer
+	w := writer{comments: p.Comments}
 	w.line("version: %d", p.Version)
 	w.line("scenario: %s", w.quote(p.Scenario))
 	if len(p.Params) > 0 {
@@ -68,7 +69,17 @@ func Encode(p faults.Plan) ([]byte, error) {
 // writer builds the text line by line.
 type writer struct {
 	strings.Builder
-	garbled bool // a text was not UTF-8
+	garbled  bool // a text was not UTF-8
+	comments map[string]string
+}
+
+// comment is the end of the first line of a fault or an override.
+func (w *writer) comment(of fmt.Stringer) string {
+	if len(w.comments) == 0 || w.comments[of.String()] == "" {
+		return ""
+	}
+	escaped := strconv.Quote(w.comments[of.String()])
+	return " # " + escaped[1:len(escaped)-1]
 }
 
 func (w *writer) line(format string, args ...any) {
@@ -100,7 +111,7 @@ func (w *writer) faults(entries []faults.Entry) {
 	}
 	w.line("faults:")
 	for _, e := range entries {
-		w.line("  - %v", e.Fault)
+		w.line("  - %v%s", e.Fault, w.comment(e))
 		if e.After.Subject != 0 {
 			w.quote(e.After.Name)
 			w.line("    after: {%s}", identityText(e.After))
@@ -123,7 +134,7 @@ func (w *writer) overrides(list []faults.Override) {
 	w.line("overrides:")
 	for _, o := range list {
 		w.quote(o.ID.Name)
-		w.line("  - %s", identityText(o.ID))
+		w.line("  - %s%s", identityText(o.ID), w.comment(o))
 		w.line("    %s: %s", o.Outcome(), o.ValueText())
 	}
 }

@@ -51,6 +51,9 @@ func (m *message) explanation(s *small) {
 	m.headline(s.why.Headline)
 	m.waits(s.why.Waits)
 	size := amounts(s.why.Size.Faults, s.why.Size.Operations)
+	if a := s.why.Account; a != nil {
+		size = a.Size.String()
+	}
 	if n := s.why.MoreFaults; n > 0 {
 		size += "; " + count(n, "fault") + " that may matter not shown, see the plan"
 	}
@@ -66,6 +69,18 @@ func (m *message) explanation(s *small) {
 		m.line(0, "Shrunk counterexample (%s):", size)
 	}
 	m.age(s.run)
+	if s.why.Account.Whole() {
+		steps := *s.why
+		steps.Unusual = nil         // they follow the stack
+		_ = steps.WriteCauses(m, 0) // a Builder cannot fail
+		return
+	}
+	m.selection(s)
+	m.WriteString(s.why.Account.Text(0))
+}
+
+// selection writes the main events of a run that is too long to be listed, or has guests.
+func (m *message) selection(s *small) {
 	if ended := shrunk.Quotas(s.run, m.names.In); ended != "" {
 		m.line(1, "%s", ended)
 	}

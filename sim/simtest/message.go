@@ -96,6 +96,9 @@ func (m *message) failure(first Finding, whole bool) {
 	m.faults(until)
 	if whole {
 		m.transcript(first)
+		if steps := o.account.Section("Counterexample", 0); steps != "" {
+			m.line(0, "\n%s", steps)
+		}
 	} else if !o.withoutRecords {
 		m.records(until)
 	}

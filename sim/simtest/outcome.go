@@ -13,6 +13,7 @@ import (
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/run"
+	"distsim/sim/run/account"
 	"distsim/sim/transcript/phrase"
 )
 
@@ -31,9 +32,10 @@ type Outcome struct {
 	again   repeater       // repeats it for the HTML report; nil: that would repeat the test's own errors
 	stories []*story.Story // and told
 
-	mistakes []run.Counted // in the nodes, which may account for the failure
-	modified string        // what a rerun with FreezeCheck found
-	small    *small        // nil: the run was neither shrunk nor explained
+	mistakes []run.Counted    // in the nodes, which may account for the failure
+	modified string           // what a rerun with FreezeCheck found
+	small    *small           // nil: the run was neither shrunk nor explained
+	account  *account.Account // of a replayed failure
 
 	asserted bool // it has called t.Error or t.Fatal, and each further run would do so again
 	troubled bool // the rerun has met an error of the real machine, or has failed the test

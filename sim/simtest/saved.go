@@ -75,6 +75,9 @@ func (r *runner) rerun(t testing.TB, file string, whole bool) {
 			if !t.Failed() {
 				r.analyze(t, o, file, budget)
 			}
+			if whole && !t.Failed() {
+				r.listSteps(t, o)
+			}
 			_, compared := o.compare(plan.Expect)
 			return o.footer(r.filesOf(o, file), o.idle()+compared+doubt)
 		},
@@ -190,7 +193,7 @@ func holds(file string, plan faults.Plan) bool {
 	if err != nil {
 		return false
 	}
-	old.Expect, plan.Expect = nil, nil
+	old.Expect, plan.Expect, plan.Comments = nil, nil, nil
 	a, err1 := planfile.Encode(old)
 	b, err2 := planfile.Encode(plan)
 	return err1 == nil && err2 == nil && bytes.Equal(a, b)

@@ -17,6 +17,7 @@ import (
 	"distsim/internal/shrunk"
 	"distsim/sim"
 	"distsim/sim/run"
+	"distsim/sim/run/account"
 	"distsim/sim/run/causes"
 	"distsim/sim/run/reduce"
 	"distsim/sim/run/triage"
@@ -128,7 +129,7 @@ func (r *runner) withSmall(t testing.TB, o *Outcome, notes string) string {
 // analyze looks for modified messages in a failed run, shrinks it and explains it. The shrunk plan
 // is kept beside the run's own, which is in a file.
 func (r *runner) analyze(t testing.TB, o *Outcome, file string, budget time.Duration) {
-	if f := o.Findings[0]; !f.Verdict.Broken() || f.Property == run.DeterministicProperty || f.Property == testProperty || o.asserted {
+	if !o.mayRerun() {
 		return
 	}
 	apart(func() {
@@ -137,6 +138,19 @@ func (r *runner) analyze(t testing.TB, o *Outcome, file string, budget time.Dura
 			o.small = r.small(t, o, file, budget)
 		}
 	})
+}
+
+// mayRerun reports whether further runs can say more about a failure.
+func (o *Outcome) mayRerun() bool {
+	f := o.Findings[0]
+	return f.Verdict.Broken() && f.Property != run.DeterministicProperty && f.Property != testProperty && !o.asserted
+}
+
+// listSteps adds the account of a replayed failure to its outcome.
+func (r *runner) listSteps(t testing.TB, o *Outcome) {
+	if o.mayRerun() {
+		apart(func() { o.account = account.Of(r.subject(t).Run, o.Result, o.Findings[0].Property) })
+	}
 }
 
 // small shrinks and explains a failed run; nil if it cannot. A plan that is the result of shrinking is
@@ -181,7 +195,7 @@ func (r *runner) steps(t testing.TB, o *Outcome, budget time.Duration, isShrunk 
 	return analysis.Options{
 		Options: triage.Options{
 			Property: o.Findings[0].Property, Search: search, ExplainBudget: later,
-			Explain: true, Rank: true, Certify: true,
+			Explain: true, TextOnly: true, Rank: true, Certify: true,
 		},
 		Stop:          func() bool { return late() },
 		SearchStopped: tooLong,
@@ -239,6 +253,9 @@ func (c resolved) sizes() reduce.Sizes {
 func (r *runner) keepShrunk(t testing.TB, f *triage.Failure, original string) files {
 	plan := f.Plan.Clone()
 	plan.Scenario, plan.Expect.Original = r.site.scenario(), filepath.Base(original)
+	if a := f.Why.Account; a != nil {
+		plan.Comments = a.Comments
+	}
 	place, err := r.site.keepSmall(original, plan)
 	if err != nil {
 		return unsaved(plan, err)

@@ -37,8 +37,12 @@ func (a *app) explain() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "explain FILE | explain SCENARIO --seed N | explain --test PACKAGE.TEST --seed N",
 		Short: "Show which events caused a failure",
-		Long: `Shrink a failing run, and list the events that led to the violation. To test each listed
-fault, operation and message, the run is repeated without it:
+		Long: `Shrink a failing run, and list every step up to the violation: each delivery, timer, crash and
+restart, with the fields that it changed (old→new) and what it wrote and sent. A liveness
+violation also shows the steps that repeat, and the state of the healthy servers.
+
+Of a run with guests, or one of more than 150 rows, only the main events are listed. To test each
+listed fault, operation and message, the run is repeated without it:
 
   needed     yes: removing this event makes the run pass; timing: it then fails later;
              1 of 3: it passes only without all three events of this kind;
@@ -47,7 +51,7 @@ fault, operation and message, the run is repeated without it:
              after this event; 0% is shown only just before the rate rises
   ●          from here on all of them fail; not shown if they do from the first event on
 
-Steps show the view fields that they changed (old → new), when a late or duplicated message
+Events show the view fields that they changed (old → new), when a late or duplicated message
 was sent, and what a crash erased. Events that the passing reruns have too are folded into
 one line, and faults that do not matter are left out.
 
@@ -132,6 +136,8 @@ type explained struct {
 	Replay  string              `json:"replay,omitempty"`
 	Debug   string              `json:"debug,omitempty"`
 
+	StepsBefore int `json:"steps_before,omitempty"` // of a run of handlers
+
 	Params     shrunk.Changes `json:"changed_params,omitempty"`
 	Unfinished []string       `json:"unfinished,omitempty"` // the steps that were cut short
 	Continue   string         `json:"continue,omitempty"`   // the command that goes on with them
@@ -146,6 +152,9 @@ func (a *app) reportExplained(r *failure.Report, format string) (err error) {
 	doc := &explained{Scenario: r.Failed.Report.Scenario, Seed: r.Failed.Report.Seed, Explanation: r.Why, Before: sizeOf(r.Failed.Result, r.Search.Before),
 		Against: r.Against, Replay: r.Replay, Debug: r.Debug, Params: shrunk.Changed(r.Failed.Plan, r.Plan), Unfinished: r.Unfinished.Notes,
 		of: r.From.Subject, run: r.Small, saved: r.Saved()}
+	if r.Before != nil {
+		doc.Before.Faults, doc.StepsBefore = r.Before.Faults, r.Before.Steps
+	}
 	if doc.Continue, err = r.Continue("explain"); err != nil {
 		return err
 	}
@@ -169,7 +178,7 @@ func (a *app) explainPlan(file *subject.Plan, f *explainFlags, compare bool) (er
 	if f.ranking != "" {
 		return failure.RankForParent(file, f.property, f.ranking)
 	}
-	o := failure.Options{Explain: true, Rank: f.format != "mermaid"}
+	o := failure.Options{Explain: true, Rank: f.format != "mermaid", TextOnly: f.format == "text"}
 	if compare {
 		if o.Against, err = file.At(a.ctx, f.against); err != nil {
 			return err
@@ -246,6 +255,8 @@ func (x *explained) origin() string {
 	from, to := x.Before, x.Size
 	to.Faults += x.IdleFaults // Before has those too
 	switch {
+	case x.Account != nil && x.Account.Steps < x.StepsBefore:
+		how = fmt.Sprintf("shrunk from %s to %s", amount(x.StepsBefore, "step"), phrase.Thousands(x.Account.Steps))
 	case to.Operations < from.Operations:
 		how = fmt.Sprintf("shrunk from %s to %d", phrase.Count(from.Operations, "operation", "operations"), to.Operations)
 	case to.Faults < from.Faults:

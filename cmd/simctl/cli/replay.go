@@ -15,6 +15,8 @@ import (
 	"distsim/scenarios"
 	"distsim/sim"
 	"distsim/sim/run"
+	"distsim/sim/run/account"
+	"distsim/sim/run/reduce"
 )
 
 // replayFlags are what a user says about a replay.
@@ -37,6 +39,7 @@ func (a *app) replay() *cobra.Command {
 		Long: `Reproduce the run of a plan or a seed, and print its trace, its verdict and a summary of
 the failure. If the plan has an expect: section, the results are compared with it. So is
 the trace hash, if the same build recorded the plan, and neither it nor an input has changed.
+A short failing run of handlers also gets the list of its steps, as from 'simctl explain'.
 
 With -i, step through the run forwards and backwards, inspect its nodes and messages,
 and branch it: drop, delay or deliver a message, and continue from there.
@@ -104,6 +107,7 @@ type replayDocument struct {
 	HashCompared bool             `json:"hash_compared"`
 	Differences  []run.Difference `json:"differences"`
 	ChangedFiles string           `json:"changed_files,omitempty"`
+	Account      *account.Account `json:"account,omitempty"`
 }
 
 // retell runs a plan, prints the transcript and the verdict, and compares with what the plan expects.
@@ -128,12 +132,16 @@ func (a *app) retell(file *subject.Plan, stop *sim.Breakpoint, f *replayFlags) e
 		return in("--history", err)
 	}
 	doc := asExpected(run, file.Plan.Expect)
+	if stop == nil {
+		doc.Account = failure.Account(file.Subject, run.Result, reduce.Broken(run.Result, file.Plan.Expect))
+	}
 	if f.json {
 		return cmp.Or(a.out.json(doc), doc.status())
 	}
 	if err := a.transcript(run, &f.view); err != nil {
 		return err
 	}
+	a.showAccount(doc.Account, &f.view)
 	if ran := a.deliver(file.Label, run.Report, nil, false); doc.AsExpected == nil {
 		return ran
 	}

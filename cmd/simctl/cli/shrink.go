@@ -149,7 +149,12 @@ func (a *app) showShrunk(w io.Writer, small *failure.Report) {
 	before, after := small.Search.Before, small.Search.Size()
 	fmt.Fprintf(w, "%s, seed %d: shrunk counterexample for %s\n\n", printable(small.From.Title), failing.Report.Seed, printable(property))
 	t := a.sheet("", "before", "after")
-	if before.Faults > 0 {
+	if from, to := small.Before, small.After; from != nil && to != nil {
+		t.row("steps", from.Steps, to.Steps)
+		before.Faults, after.Faults = from.Faults, to.Faults
+		before.Operations, after.Operations = from.Operations, to.Operations
+	}
+	if before.Faults+after.Faults > 0 {
 		t.row("faults", before.Faults, after.Faults)
 	}
 	if before.Operations > 0 {
@@ -158,6 +163,9 @@ func (a *app) showShrunk(w io.Writer, small *failure.Report) {
 	t.row("nodes", machines(failing.Result), machines(small.Small))
 	t.row("records to violation", before.Records, after.Records)
 	fmt.Fprintf(w, "%s\n", t)
+	if steps := small.After.Section("Shrunk counterexample", a.term.width); steps != "" {
+		fmt.Fprintf(w, "%s\n", steps)
+	}
 	for _, p := range small.Small.Properties {
 		if p.Name == property && p.Finding != nil {
 			fmt.Fprintf(w, "violation: %s\n", oneLine(p.Finding.Detail))

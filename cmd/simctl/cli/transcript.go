@@ -1,8 +1,10 @@
 package cli
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -10,6 +12,7 @@ import (
 	"distsim/scenarios"
 	"distsim/sim"
 	"distsim/sim/run"
+	"distsim/sim/run/account"
 	"distsim/sim/transcript"
 )
 
@@ -92,6 +95,18 @@ func (a *app) transcript(run *scenarios.Run, v *viewFlags) error {
 	}
 	a.out.printf("\n")
 	return nil
+}
+
+// showAccount lists the steps of a failure, unless only a part of the run or its records were asked for.
+func (a *app) showAccount(steps *account.Account, v *viewFlags) {
+	text := steps.Section("Counterexample", cmp.Or(v.width, a.term.width))
+	if text == "" || v.events || v.from != 0 || v.to != 0 || v.only != nil {
+		return
+	}
+	if v.ascii {
+		text = strings.NewReplacer("→", ">", "✗", "X", "×", "x", "…", "~", "µ", "u").Replace(text)
+	}
+	a.out.printf("%s\n", text)
 }
 
 func exists(r *run.Result, id sim.NodeID) bool {

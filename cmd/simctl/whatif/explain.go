@@ -28,6 +28,7 @@ func (b *Branch) Explain(property string) (*causes.Explanation, error) {
 	if err != nil {
 		return nil, err
 	}
+	f.Why.Account = nil // a lesson shows the few events that its questions are about
 	return f.Why, nil
 }
 

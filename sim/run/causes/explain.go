@@ -13,6 +13,7 @@ import (
 	"distsim/internal/nodenames"
 	"distsim/sim"
 	"distsim/sim/run"
+	"distsim/sim/run/account"
 	"distsim/sim/run/reduce"
 )
 
@@ -20,6 +21,10 @@ import (
 type Options struct {
 	Budget uint64      // records of all runs together; 0: 5 million, or 16 million with guests (12 with a Maelstrom program), whose faults may take up to 20 million
 	Stop   func() bool // asked between runs; nil: never
+
+	// TextOnly leaves out the reruns whose results no text shows. With a whole Account, only its faults are then
+	// tested, and there are no Seeds, Futures, NoReturn, Nearest or Setup.
+	TextOnly bool
 }
 
 const (
@@ -100,14 +105,30 @@ func (e *explainer) explain() *Explanation {
 	told := e.story()
 	e.slice = explain.Slice(e.trace, e.start())
 	e.collect(told)
-	e.without(func(f *fact) bool { return f.planned })
+	all, passes := account.Of(e.subject.Run, e.result, e.finding.Property), ""
+	if all.Whole() {
+		passes = e.testShownFaults(all)
+	} else {
+		e.without(func(f *fact) bool { return f.planned })
+	}
 	out := &Explanation{Property: e.finding.Property, Headline: told.Headline, Promise: story.Promise(e.finding.Property), Detail: e.finding.Detail,
-		Cycle: told.Cycle, Meaning: told.Meaning, Waits: told.Waits,
+		Cycle: told.Cycle, Meaning: told.Meaning, Waits: told.Waits, Account: all, passes: passes,
 		Size: Size{len(e.result.Servers), len(e.result.Clients), len(e.plan.Faults) + len(e.plan.Overrides), e.operations(), e.records()}, Plan: e.plan}
 	if e.result.Guests.Sockets() {
 		out.appendix = guesttrace.Appendix(e.trace, e.finding.Seq)
 		e.explainGuests(out)
 		return out
+	}
+	if all != nil {
+		out.Size.Faults = all.Faults
+	}
+	if all.Whole() && e.o.TextOnly {
+		out.Steps, _ = e.steps()
+		out.Runs = e.runs
+		return out
+	}
+	if all.Whole() {
+		e.without(func(f *fact) bool { return f.planned && f.source != aFault })
 	}
 	out.Seeds = e.otherSeeds(e.affordable(2 * mostRows))
 	e.compare()

@@ -18,7 +18,8 @@ import (
 // caller, which says where the run comes from. With the unusual steps there are at most 25.
 const mostLines = 15
 
-// WriteText writes the headline, a table of at most nine rows, the violation and a legend: at most 15
+// WriteText writes the headline, every step of a whole Account, and the unusual steps.
+// Without such an account it writes the headline, a table of at most nine rows, the violation and a legend: at most 15
 // lines, and then the unusual steps. A cycle of transactions adds a line for each edge, and guests up to six rows. With a width other than 0,
 // longer lines are wrapped.
 func (x *Explanation) WriteText(w io.Writer, width int) error {
@@ -39,6 +40,9 @@ func (x *Explanation) WriteText(w io.Writer, width int) error {
 		notes = slices.Insert(notes, 0, "")
 	}
 	heading := fmt.Sprintf("%s (%s)\n\n", x.Headline, escape.Line(x.Property))
+	if x.Account != nil {
+		heading += fmt.Sprintf("Shrunk counterexample (%v):\n", x.Account.Size)
+	}
 	if len(x.appendix) > 0 {
 		heading += wrapped(x.appendix, width) + "\n"
 	}
@@ -48,7 +52,7 @@ func (x *Explanation) WriteText(w io.Writer, width int) error {
 	return x.write(w, width, heading, notes)
 }
 
-// WriteCauses writes only the table and its legend, and then the unusual steps.
+// WriteCauses writes only the steps and their notes, and then the unusual steps.
 func (x *Explanation) WriteCauses(w io.Writer, width int) error {
 	return x.write(w, width, "", slices.Insert(x.notes(), 0, ""))
 }
@@ -56,8 +60,13 @@ func (x *Explanation) WriteCauses(w io.Writer, width int) error {
 func (x *Explanation) write(w io.Writer, width int, heading string, notes []string) error {
 	var b strings.Builder
 	b.WriteString(heading)
-	x.table(&b, width)
-	_, err := io.WriteString(w, b.String()+wrapped(notes, width)+x.Unusual.Text(width))
+	if x.Account.Whole() {
+		b.WriteString(x.wholeText(width))
+	} else {
+		x.table(&b, width)
+		b.WriteString(wrapped(notes, width) + x.Account.Text(width))
+	}
+	_, err := io.WriteString(w, b.String()+x.Unusual.Text(width))
 	return err
 }
 

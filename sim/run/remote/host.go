@@ -18,6 +18,7 @@ import (
 	"distsim/faults"
 	"distsim/internal/child"
 	"distsim/sim/run"
+	fields "distsim/sim/run/internal/values"
 )
 
 // Host is a running go test that executes plans in the world of one test.
@@ -172,6 +173,9 @@ func (h *Host) Run(plan faults.Plan, opt run.Options) (*run.Result, error) {
 	r, err := h.ask(q)
 	if err != nil {
 		return nil, err
+	}
+	if reader, ok := opt.Observer.(*fields.Reader); ok {
+		reader.Result = r.Read
 	}
 	result, err := r.result()
 	if err == nil && opt.Records {

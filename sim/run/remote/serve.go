@@ -97,6 +97,9 @@ func (r *request) answer(decode Decode, s reduce.Subject) *reply {
 	if r.Values {
 		return r.valuesOf(s.Run(plan, r.options()))
 	}
+	if r.Read != nil {
+		return r.read(s.Run, plan)
+	}
 	if r.Draw {
 		return drawingOf(s.Run(plan, r.options()))
 	}

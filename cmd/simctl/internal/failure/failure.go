@@ -20,6 +20,7 @@ import (
 	"distsim/internal/shrunk"
 	"distsim/scenarios"
 	"distsim/sim/run"
+	"distsim/sim/run/account"
 	"distsim/sim/run/causes"
 	"distsim/sim/run/reduce"
 	"distsim/sim/run/triage"
@@ -31,6 +32,7 @@ type Options struct {
 	Cause    string // the name of the cause that shrinking must keep; "": any
 	Shrink   bool
 	Explain  bool             // with Shrink
+	TextOnly bool             // with Explain: see causes.Options
 	Rank     bool             // with Explain: find the unusual steps
 	Search   reduce.Options   // its Stop is that of the context
 	Against  *subject.Version // to compare the shrunk run with; may be nil
@@ -52,6 +54,7 @@ type Report struct {
 	Asked           Options
 	From            *subject.Plan
 	Failed          *scenarios.Run
+	Before, After   *account.Account // of the failed run and of the shrunk one; nil with guests
 	Against         *Comparison
 	NoLines         error // why the explanation lacks the source lines that were asked for
 	Unfinished      shrunk.Unfinished
@@ -96,6 +99,7 @@ func (r *Report) triage(ctx context.Context) error {
 
 // finish saves the shrunk plan, and adds the commands for it.
 func (r *Report) finish() (err error) {
+	r.addAccounts()
 	if r.Asked.Out != nil {
 		if r.File, err = r.save(r.Asked.Out); r.File != "" {
 			r.Replay = r.From.Env.Replay(r.File)
@@ -163,6 +167,7 @@ func (r *Report) steps(ctx context.Context) analysis.Options {
 	}
 	if asked.Explain {
 		o.Explain, o.ExplainBudget = true, shrunk.ExplainBudget(asked.Search.Budget)
+		o.TextOnly = asked.TextOnly
 		o.Rank, o.Lines, o.RankElsewhere = asked.Rank, s.Probed(), s.Scenario.RankElsewhere
 	}
 	return o
@@ -216,6 +221,9 @@ func RankForParent(file *subject.Plan, property, result string) error {
 // save writes the shrunk plan. In a regular file, whose path it returns, the plan names the first original.
 func (r *Report) save(out *files.Out) (path string, err error) {
 	small := r.Plan.Clone()
+	if r.After != nil {
+		small.Comments = r.After.Comments
+	}
 	if out.Through == nil {
 		path = out.Path
 		small.Expect.Original = shrunk.Link(path, cmp.Or(shrunk.Original(r.From.Path, r.From.Plan), r.From.Path))

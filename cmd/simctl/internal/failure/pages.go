@@ -13,13 +13,15 @@ import (
 	"distsim/scenarios"
 	"distsim/sim/run"
 	"distsim/sim/run/page"
+	"distsim/sim/run/reduce"
 )
 
 // Page is a recorded run with what its page says about it.
 func Page(s *subject.Subject, run *scenarios.Run) page.Run {
 	r := run.Report
+	steps := Account(s, run.Result, reduce.Broken(run.Result, nil))
 	return page.Run{Title: fmt.Sprintf("%s, seed %d", s.Title, r.Seed), Shows: s.Scenario.Shows, Replay: r.Replay, Result: run.Result, Stories: r.Stories,
-		Again: s.Scenario.Subject().Run}
+		Why: steps.Section("Counterexample", 0), Again: s.Scenario.Subject().Run}
 }
 
 // SavePage writes the report of a recorded run; to nil, nothing.

@@ -3,13 +3,15 @@
 package extent
 
 import (
+	"cmp"
+
 	"distsim/checker"
 	"distsim/sim"
 	"distsim/sim/run"
 )
 
 // Steps returns the records of the steps from the start of the fault phase up to the violation. For a liveness
-// violation they end with the fault phase. The record of a restart is its boot.
+// violation they end with the fault phase at the latest. The record of a restart is its boot.
 func Steps(r *run.Result, f *run.Finding) (steps []uint64) {
 	first, last := Span(r, f)
 	for seq := first; seq <= last; seq++ {
@@ -31,7 +33,7 @@ func Span(r *run.Result, f *run.Finding) (first, last uint64) {
 	records := r.Trace.Records()
 	first, last = faultPhase(records)
 	if f.Verdict == checker.Stalled {
-		return first, last
+		return first, min(last, cmp.Or(f.Seq, last))
 	}
 	last = f.Seq
 	for _, op := range f.Ops {

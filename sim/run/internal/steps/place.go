@@ -36,7 +36,7 @@ const maxDepth = 4
 
 // enters reports whether the fields of a struct at the end of the path are read.
 func (at path) enters(t reflect.Type) bool {
-	return !opaque(t) && len(at.around) < maxDepth && !slices.Contains(at.around, t)
+	return !Opaque(t) && len(at.around) < maxDepth && !slices.Contains(at.around, t)
 }
 
 // field extends the path to a field of that struct.
@@ -50,8 +50,8 @@ func (at path) field(t reflect.Type, i int) path {
 
 var nodeType = reflect.TypeFor[sim.NodeID]()
 
-// opaque reports whether a struct is part of the simulator, a library or the test, and not of the protocol.
-func opaque(t reflect.Type) bool {
+// Opaque reports whether a struct is part of the simulator, a library or the test, and not of the protocol.
+func Opaque(t reflect.Type) bool {
 	pkg := t.PkgPath()
 	return slices.Contains([]string{"distsim/sim", "distsim/nodes/wal", "distsim/nodes/internal/slab",
 		"testing", "sync", "sync/atomic", "time", "reflect",
@@ -78,7 +78,7 @@ func (s *Schema) place(t reflect.Type, at path) *place {
 			}
 		}
 	case reflect.Pointer:
-		if t.Elem().Kind() != reflect.Struct || opaque(t.Elem()) {
+		if t.Elem().Kind() != reflect.Struct || Opaque(t.Elem()) {
 			return nil
 		}
 		if len(at.around) > 0 {

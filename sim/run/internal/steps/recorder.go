@@ -174,7 +174,7 @@ func (r *Recorder) BeginStep(seq uint64, n sim.Node, msg sim.Message) bool {
 	}
 	m := r.machines[s.Node]
 	r.subject, s.State = m.root, r.schemaOf(m.root)
-	if t := reflect.TypeOf(n); t.Kind() == reflect.Pointer && t != reflect.TypeOf(m.root) && !s.State.structs[t.Elem()] && !opaque(t.Elem()) {
+	if t := reflect.TypeOf(n); t.Kind() == reflect.Pointer && t != reflect.TypeOf(m.root) && !s.State.structs[t.Elem()] && !Opaque(t.Elem()) {
 		r.subject, s.State, s.Owner = n, r.schemaOf(n), reflect.ValueOf(n).Pointer() // the root's fields do not lead to this part
 	}
 	if s.Before = r.state(s, s.Before); s.Kind != sim.KindBoot {

@@ -25,8 +25,8 @@ func texts(v reflect.Value, at path, text printer) []sim.Field {
 	case k == reflect.Interface && !v.IsNil() && v.Type() == reflect.TypeFor[error]():
 	case k == reflect.Interface, k == reflect.Pointer && v.Type().Elem().Kind() == reflect.Struct:
 		return texts(v.Elem(), at, text)
-	case v.Type().PkgPath() == nodeType.PkgPath() && strings.HasPrefix(v.Type().Name(), "PerNode["):
-		v = reflect.ValueOf(byNode(v))
+	case IsPerNode(v.Type()):
+		v = reflect.ValueOf(ByNode(v))
 	case k == reflect.Struct && v.Type() != reflect.TypeFor[time.Time]():
 		return structTexts(v, at, text)
 	}
@@ -52,8 +52,13 @@ func structTexts(v reflect.Value, at path, text printer) (out []sim.Field) {
 	return out
 }
 
-// byNode reads a sim.PerNode, which has servers and clients in turn. Its method Of would add entries.
-func byNode(v reflect.Value) map[sim.NodeID]any {
+// IsPerNode reports whether a type is a sim.PerNode.
+func IsPerNode(t reflect.Type) bool {
+	return t.PkgPath() == nodeType.PkgPath() && strings.HasPrefix(t.Name(), "PerNode[")
+}
+
+// ByNode reads a sim.PerNode, which has servers and clients in turn. Its method Of would add entries.
+func ByNode(v reflect.Value) map[sim.NodeID]any {
 	values := map[sim.NodeID]any{}
 	all := v.FieldByName("all")
 	for i := range all.Len() {

@@ -1,0 +1,122 @@
+package account
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"distsim/sim"
+	"distsim/sim/run/internal/values"
+	"distsim/sim/transcript/phrase"
+)
+
+// effectTexts says what a step did besides changing fields. Messages that waited for a sync come last, as they left.
+func (x *index) effectTexts(step *sim.Record) (texts []string) {
+	sends := x.sends(step)
+	previous := "" // the beginning of the latest text, if that is about a message
+	for _, r := range x.effects[step.Seq] {
+		i, last := slices.Index(sends, r), len(texts)-1
+		if i < 0 {
+			if text := x.effectText(r); text != "" {
+				texts, previous = appendEffect(texts, text), ""
+			}
+			continue
+		}
+		head := "sends " + x.message(r, x.unseenFields(step, sends, i)) + x.haste(r) + " to "
+		if head == previous {
+			texts[last] += ", " + x.receiver(r)
+		} else {
+			texts, previous = append(texts, head+x.receiver(r)), head
+		}
+	}
+	return texts
+}
+
+// appendEffect joins a sync with the write before it, and leaves out a repetition.
+func appendEffect(texts []string, text string) []string {
+	if n := len(texts) - 1; n >= 0 && strings.HasPrefix(text, "syncs ") && texts[n] == "writes"+text[len("syncs"):] {
+		texts, text = texts[:n], "writes and "+text
+	}
+	return slices.Compact(append(texts, text))
+}
+
+func (x *index) effectText(r *sim.Record) string {
+	text := values.Shorten(r.Text, longestText)
+	switch r.Kind {
+	case sim.KindInvoke:
+		return "invokes " + text
+	case sim.KindReturn:
+		return "completes " + strings.Replace(text, " -> ", " = ", 1)
+	case sim.KindLog:
+		return "logs: " + text
+	case sim.KindSend: // a duplicate
+		return ""
+	}
+	name := fmt.Sprintf("%q", x.trace.NameOf(&r.Core))
+	if name == `"directory"` {
+		name = "the directory"
+	}
+	text = phrase.Of(r, name).Action()
+	if r.Kind == sim.KindSync && x.slowSync(r) {
+		text += " (slow: takes " + span(r.Due-r.At) + ")"
+	}
+	return text
+}
+
+// sends are those of a step, in the order in which its code made them.
+func (x *index) sends(step *sim.Record) (sends []*sim.Record) {
+	for _, r := range x.effects[step.Seq] {
+		if r.Kind == sim.KindUnsent || r.Kind == sim.KindSend && r.Copy == 0 {
+			sends = append(sends, r)
+		}
+	}
+	slices.SortStableFunc(sends, func(a, b *sim.Record) int { return int(a.Effect) - int(b.Effect) })
+	return sends
+}
+
+// unseenFields are those of one of a step's messages, unless a later step shows them or they do not matter.
+func (x *index) unseenFields(step *sim.Record, sends []*sim.Record, i int) string {
+	send := sends[i]
+	shown := func(r *sim.Record) bool { return r.Type == send.Type && x.delivery(r) != nil }
+	isLast := x.number[step.Seq] == len(x.number)
+	if slices.ContainsFunc(sends, shown) || !isLast && !slices.ContainsFunc(sends, func(r *sim.Record) bool { return r.Type == send.Type && x.missed(r) }) {
+		return ""
+	}
+	if read := x.values.Steps[step.Seq].Sent; len(read) == len(sends) {
+		return read[i]
+	}
+	return values.Shorten(send.Text, longestText)
+}
+
+// haste notes a message that leaves while a sync of its step is under way.
+func (x *index) haste(send *sim.Record) string {
+	for _, r := range x.effects[send.Cause] {
+		if r.Kind == sim.KindSync && r.Fate == sim.Delivered && send.Kind == sim.KindSend && r.Seq < send.Seq && send.Cause2 == 0 && send.At < r.Due {
+			return " without waiting for the sync"
+		}
+	}
+	return ""
+}
+
+// receiver names it, and says why the message does not arrive if that matters.
+func (x *index) receiver(send *sim.Record) string {
+	why := phrase.Of(send, "").Loss()
+	switch miss := x.outcome[send.Seq]; {
+	case send.Kind == sim.KindUnsent:
+	case !x.missed(send) && (send.Fate == sim.Lost || why == "" && miss == nil):
+		why = ""
+	case miss != nil:
+		why = phrase.Of(miss, "").Loss()
+	case why == "" && x.delayed(send):
+		why = "late: still on its way"
+	case why == "":
+		why = "still on its way"
+	}
+	switch why {
+	case "":
+		return peer(send)
+	case "cut":
+		why = "cut off"
+	}
+	return peer(send) + " (" + why + ")"
+}

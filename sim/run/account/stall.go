@@ -1,0 +1,243 @@
+package account
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"distsim/checker"
+	"distsim/sim"
+	"distsim/sim/run/internal/values"
+)
+
+// Bounds of a Stall.
+const (
+	earlySteps = 400 // after the fault phase, among which the way into the stall is sought
+	earlyRows  = 60
+	mostKinds  = 20
+)
+
+// A stall is the stretch without progress. A kind of step repeats if it occurs at least twice in its second half.
+type stall struct {
+	*index
+	kinds     map[uint64]*kind // by record
+	early     []uint64         // the first steps after the fault phase
+	samples   []uint64         // one step of each kind that repeats
+	lastCalls []uint64         // of each healthy server
+}
+
+// A kind is the steps with the same node, sender, types of messages and changed View fields. All clients count as one.
+type kind struct {
+	times, lately int
+	text          string // of its latest message
+	varies        bool   // that text, in the second half
+	sampled       bool
+}
+
+func (k *kind) repeats() bool { return k.lately >= 2 }
+
+// findStall returns nil for a violation of safety.
+func (x *index) findStall() *stall {
+	if x.finding.Verdict != checker.Stalled {
+		return nil
+	}
+	s := &stall{index: x, kinds: map[uint64]*kind{}}
+	late := s.classify()
+	for _, begins := range []func(*sim.Record) bool{
+		func(r *sim.Record) bool { return r.Kind == sim.KindTimer && r.Node.IsServer() },
+		func(r *sim.Record) bool { return r.Node.IsServer() && !r.Peer.IsClient() },
+		func(r *sim.Record) bool { return r.Kind == sim.KindTimer },
+		func(*sim.Record) bool { return true },
+	} {
+		for _, r := range late {
+			if begins(r) {
+				s.sample(r)
+			}
+		}
+	}
+	s.findHealthy()
+	return s
+}
+
+// classify finds the kind of each step, and returns those of the second half.
+func (s *stall) classify() (late []*sim.Record) {
+	from := s.last
+	if from == s.end { // the violation is within the fault phase
+		from = s.first
+	}
+	middle := (s.trace.At(from).At + max(s.trace.At(s.end).At, s.finding.At)) / 2
+	byKey := map[string]*kind{}
+	for seq := from + 1; seq <= s.end; seq++ {
+		if s.number[seq] == 0 {
+			continue
+		}
+		r := s.trace.At(seq)
+		key := s.key(r)
+		k := cmp.Or(byKey[key], &kind{})
+		byKey[key], s.kinds[seq] = k, k
+		k.times++
+		if seq > s.last && len(s.early) < earlySteps {
+			s.early = append(s.early, seq)
+		}
+		if r.At >= middle {
+			k.varies = k.varies || k.lately > 0 && k.text != r.Text
+			k.text = r.Text
+			k.lately++
+			late = append(late, r)
+		}
+	}
+	return late
+}
+
+func (s *stall) key(r *sim.Record) string {
+	anyClient := func(id sim.NodeID) sim.NodeID { return min(id, sim.Client(1)) } // clients come after servers
+	key := fmt.Append(nil, anyClient(r.Node), r.Kind, r.Type)
+	if r.Node.IsServer() {
+		key = fmt.Append(key, " ", anyClient(r.Peer))
+	}
+	var effects []string
+	for _, c := range s.views[r.Seq] {
+		effects = append(effects, c.Field)
+	}
+	for _, e := range s.effects[r.Seq] {
+		effects = appendNew(effects, e.Kind.String()+s.trace.NameOf(&e.Core))
+	}
+	return string(key) + strings.Join(effects, " ")
+}
+
+// sample takes a step of a new kind, and then those that its messages begin.
+func (s *stall) sample(r *sim.Record) {
+	k := s.kinds[r.Seq]
+	if k.sampled || !k.repeats() {
+		return
+	}
+	k.sampled = true
+	s.samples = append(s.samples, r.Seq)
+	for _, e := range s.effects[r.Seq] {
+		if next := s.delivery(e); next != nil {
+			s.sample(next)
+		}
+	}
+}
+
+// findHealthy takes the servers of the liveness check if that has failed, and otherwise all that are up.
+func (s *stall) findHealthy() {
+	healthy := s.result.Servers
+	if l := s.result.Liveness; l != nil && l.Stalled {
+		healthy = l.Core
+	}
+	latest := map[sim.NodeID]uint64{}
+	for seq := uint64(1); seq <= s.end; seq++ {
+		switch r := s.trace.At(seq); r.Kind {
+		case sim.KindBoot, sim.KindDeliver, sim.KindTimer:
+			latest[r.Node] = seq
+		case sim.KindCrash, sim.KindHalt:
+			delete(latest, r.Node)
+		}
+	}
+	for _, node := range healthy {
+		if latest[node] != 0 {
+			s.lastCalls = append(s.lastCalls, latest[node])
+		}
+	}
+}
+
+// describe needs the values.
+func (s *stall) describe() *Stall {
+	out := &Stall{Rows: s.wayIn(), States: s.states(), Exchange: []Row{}, MoreKinds: max(len(s.samples)-mostKinds, 0)}
+	for _, seq := range s.samples[:len(s.samples)-out.MoreKinds] {
+		row := s.step(s.trace.At(seq))
+		row.Step, row.Notes, row.Times = 0, nil, s.kinds[seq].times
+		if s.kinds[seq].varies {
+			row.Notes = []string{"the values vary"}
+		}
+		out.Exchange = append(out.Exchange, row)
+	}
+	return out
+}
+
+// wayIn is the rows after the fault phase, up to the last early step in which a server does what the exchange does not.
+func (s *stall) wayIn() []Row {
+	routine := map[string]bool{}
+	field := func(c values.Change) string { return withoutKeys.ReplaceAllString(c.Field, "") }
+	for _, seq := range s.samples {
+		for _, c := range s.values.Steps[seq].Changes {
+			routine[field(c)] = true
+		}
+	}
+	news := map[uint64]bool{}
+	until := s.last
+	for until < s.end && s.number[until+1] == 0 && s.trace.At(until+1).At == s.trace.At(s.last+1).At {
+		until++
+	}
+	for _, seq := range s.early {
+		changes := s.values.Steps[seq].Changes
+		r := s.trace.At(seq)
+		rare := !s.kinds[seq].repeats() && (len(s.samples) == 0 || !s.mayBeIdle(r))
+		news[seq] = rare || slices.ContainsFunc(changes, func(c values.Change) bool { return !routine[field(c)] })
+		if news[seq] && (r.Node.IsServer() || len(s.samples) == 0) {
+			until = seq
+		}
+	}
+	rows := s.folded(s.rows(s.last+1, until), earlyRows)
+	if len(rows) > earlyRows {
+		rows = omit(rows, func(i int) bool {
+			return rows[i].Step > 0 && (!news[rows[i].Record] || s.trace.At(rows[i].Record).Node.IsClient())
+		})
+	}
+	return omit(rows, func(i int) bool { return rows[i].Step > 0 && i >= earlyRows/2 && i < len(rows)-earlyRows/2 })
+}
+
+// omit replaces each stretch of some steps by a row that says so.
+func omit(rows []Row, omitted func(i int) bool) (out []Row) {
+	const text = "not shown"
+	for i, row := range rows {
+		last := len(out) - 1
+		switch {
+		case !omitted(i) && row.Text != text:
+			out = append(out, row)
+		case last >= 0 && out[last].Text == text:
+			out[last].LastStep = max(row.Step, row.LastStep)
+		default:
+			out = append(out, Row{Step: row.Step, LastStep: row.LastStep, AtNS: row.AtNS, Record: row.Record, Text: text})
+		}
+	}
+	return out
+}
+
+// states has a row for each healthy server, and one for the fields that are equal on all.
+func (s *stall) states() []Row {
+	rows := []Row{}
+	var nodes []sim.NodeID
+	for _, seq := range s.lastCalls {
+		r := s.trace.At(seq)
+		read, known := s.values.Steps[seq]
+		row := event(r, "")
+		row.Node, row.Changes = r.Node.String(), merged(s.view[r.Node], read.State)
+		for i, c := range row.Changes {
+			row.Changes[i].To = values.Shorten(c.To, 2*longestText)
+		}
+		if known {
+			row.Effects = []string{"timers: " + cmp.Or(strings.Join(slices.Compact(slices.Sorted(slices.Values(read.Timers))), ", "), "none")}
+		}
+		rows, nodes = append(rows, row), append(nodes, r.Node)
+	}
+	if len(rows) < 2 {
+		return rows
+	}
+	common := event(s.trace.At(s.end), "")
+	common.Node = nodeList(nodes)
+	for _, c := range rows[0].Changes[len(s.view[nodes[0]]):] { // each keeps its View
+		if !slices.ContainsFunc(rows, func(r Row) bool { return !slices.Contains(r.Changes, c) }) {
+			common.Changes = append(common.Changes, c)
+		}
+	}
+	if len(common.Changes) == 0 {
+		return rows
+	}
+	for i := range rows {
+		rows[i].Changes = slices.DeleteFunc(rows[i].Changes, func(c Change) bool { return slices.Contains(common.Changes, c) })
+	}
+	return append(rows, common)
+}

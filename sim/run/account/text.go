@@ -1,0 +1,215 @@
+package account
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+
+	"distsim/sim/input/escape"
+	"distsim/sim/transcript/phrase"
+)
+
+const (
+	defaultWidth = 112 // with the margin of go test, 120
+	leastRoom    = 30  // beside the margin
+	mostChanges  = 80  // of one row
+)
+
+// Text is the rows, the stall and the violation, in lines of at most width characters; 0 is 112. The violation is
+// wrapped only if a width is given. Of an account that is not whole it is only the stall.
+func (a *Account) Text(width int) string {
+	if a == nil {
+		return ""
+	}
+	s := cmp.Or(a.Stall, &Stall{})
+	p := &printer{width: cmp.Or(width, defaultWidth)}
+	rows := slices.Concat(a.Rows, s.Rows)
+	p.clock = phrase.Clock(slices.CompactFunc(slices.Clone(rows), sameInstant), func(r Row) int64 { return r.AtNS })
+	p.labels = 1
+	for _, r := range slices.Concat(rows, s.Exchange, []Row{a.End}) {
+		p.labels = max(p.labels, length(r.label()))
+		p.times = max(p.times, length(p.time(r)))
+	}
+	if !a.Whole() && len(rows) > 0 {
+		p.heading("After the faults:")
+	}
+	for _, r := range rows {
+		p.row(p.margin(r), r)
+	}
+	if a.Stall != nil {
+		p.stall(s)
+	}
+	if a.Whole() && a.Stall != nil {
+		p.WriteString("\n")
+	}
+	if a.Whole() {
+		p.violation(a.End, width)
+	}
+	return p.String()
+}
+
+// Section is Text with a heading and the notes; "" if Text is.
+func (a *Account) Section(title string, width int) string {
+	text := a.Text(width)
+	if text == "" {
+		return ""
+	}
+	for _, note := range a.Notes {
+		text += strings.Join(phrase.Wrap(escape.Line(note), cmp.Or(width, defaultWidth)), "\n  ") + "\n"
+	}
+	return fmt.Sprintf("%s (%v):\n%s", title, a.Size, text)
+}
+
+// sameInstant ignores the nanoseconds by which a plan orders its steps.
+func sameInstant(a, b Row) bool { return a.AtNS/1000 == b.AtNS/1000 }
+
+type printer struct {
+	strings.Builder
+	width         int
+	labels, times int // the widths of these columns
+	clock         func(int64) string
+}
+
+func length(text string) int { return utf8.RuneCountInString(text) }
+
+func (p *printer) time(r Row) string { return strings.TrimSpace(p.clock(r.AtNS)) }
+
+func (p *printer) margin(r Row) string {
+	return fmt.Sprintf("  %*s  %*s  ", p.labels, r.label(), p.times, p.time(r))
+}
+
+func (r Row) label() string {
+	switch {
+	case r.Times > 0:
+		return strconv.Itoa(r.Times) + "×"
+	case r.LastStep > 0:
+		return fmt.Sprintf("%d-%d", r.Step, r.LastStep)
+	case r.Step > 0:
+		return strconv.Itoa(r.Step)
+	}
+	return ""
+}
+
+func (p *printer) heading(text string) {
+	p.WriteString("\n" + strings.Join(phrase.Wrap(text, p.width), "\n") + "\n")
+}
+
+func (p *printer) stall(s *Stall) {
+	if len(s.Exchange) == 0 {
+		p.heading("No step repeats until the end.")
+	} else {
+		p.heading("These steps repeat until the end; each is shown once, with its count:")
+	}
+	for _, r := range s.Exchange {
+		p.row(p.margin(r), r)
+	}
+	if s.MoreKinds > 0 {
+		p.WriteString("  and " + phrase.Count(s.MoreKinds, "more kind", "more kinds") + " of step\n")
+	}
+	if len(s.States) > 0 {
+		p.heading("The state of the healthy servers at the end:")
+	}
+	for _, r := range s.States {
+		p.row("  ", r)
+	}
+}
+
+// violation keeps the lines of the checker's words, which tests look for.
+func (p *printer) violation(r Row, width int) {
+	margin := "✗" + p.margin(r)[1:]
+	for text := range strings.SplitSeq(r.head(), "\n") {
+		lines := []string{escape.Line(text)}
+		if width > 0 {
+			lines = phrase.Wrap(lines[0], max(width-length(margin), leastRoom))
+		}
+		for _, line := range lines {
+			p.WriteString(margin + line + "\n")
+			margin = strings.Repeat(" ", length(margin))
+		}
+	}
+}
+
+func (r Row) head() string {
+	text := strings.TrimSpace(r.Node + " " + r.Text)
+	if len(r.Notes) > 0 {
+		text += " (" + strings.Join(r.Notes, "; ") + ")"
+	}
+	return text
+}
+
+// row writes the event, the changes and the effects. Each of the latter begins a line unless all of it fits the one before.
+func (p *printer) row(margin string, r Row) {
+	const hanging = "   "
+	room := max(p.width-length(margin)-len(hanging), leastRoom)
+	lines := phrase.Wrap(escape.Line(r.head()), room)
+	lead := ": "
+	add := func(clauses []string, separator string) {
+		for i, clause := range clauses {
+			last := &lines[len(lines)-1]
+			needed := clause
+			if i == 0 && r.Text != "" {
+				needed = strings.Join(clauses, separator)
+			}
+			if length(*last+lead+escape.Line(needed)) <= room {
+				*last += lead + escape.Line(clause)
+			} else {
+				lines = append(lines, phrase.Wrap(escape.Line(clause), room)...)
+			}
+			lead = separator
+		}
+	}
+	add(changeTexts(r.Changes), ", ")
+	if len(r.Changes) > 0 {
+		lead = "; "
+	}
+	add(atMost(r.Effects), "; ")
+	p.WriteString(margin + strings.Join(lines, "\n"+strings.Repeat(" ", length(margin))+hanging) + "\n")
+}
+
+// changeTexts names a struct once for its fields that follow each other: peers[n2].{match 1→2, next 2→3}.
+func changeTexts(changes []Change) (texts []string) {
+	for len(changes) > 0 {
+		owner, n := changes[0].owner(), 1
+		for owner != "" && n < len(changes) && changes[n].owner() == owner {
+			n++
+		}
+		first := len(texts)
+		for _, c := range changes[:n] {
+			texts = append(texts, c.text()[len(owner):])
+		}
+		if n > 1 {
+			owner += "{"
+			texts[len(texts)-1] += "}"
+		}
+		texts[first], changes = owner+texts[first], changes[n:]
+	}
+	return atMost(texts)
+}
+
+func atMost(texts []string) []string {
+	if len(texts) <= mostChanges {
+		return texts
+	}
+	return append(texts[:mostChanges:mostChanges], fmt.Sprintf("and %d more", len(texts)-mostChanges))
+}
+
+// owner is the field's path up to its last dot outside a key.
+func (c Change) owner() string {
+	masked := withoutKeys.ReplaceAllStringFunc(c.Field, func(key string) string { return strings.Repeat("_", len(key)) })
+	return c.Field[:strings.LastIndex(masked, ".")+1]
+}
+
+func (c Change) text() string {
+	switch {
+	case c.From == "":
+		return c.Field + "=" + c.To
+	case c.To == "":
+		return c.Field + " removed (was " + c.From + ")"
+	case strings.Contains(c.From+c.To, " "):
+		return c.Field + " " + c.From + " → " + c.To
+	}
+	return c.Field + " " + c.From + "→" + c.To
+}

@@ -1,0 +1,293 @@
+package values
+
+import (
+	"cmp"
+	"fmt"
+	"hash/crc32"
+	"reflect"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+	"unicode"
+	"unicode/utf8"
+
+	"distsim/sim"
+	"distsim/sim/run/internal/steps"
+)
+
+type shape uint8
+
+const (
+	scalar shape = iota
+	record
+	list
+	table
+)
+
+// A value is a copy of a Go value, as text.
+type value struct {
+	name  string // of the field, or the key in a map
+	text  string
+	shape shape
+	zero  bool
+	own   bool     // the text is that of its String method
+	parts []*value // of any shape but scalar
+}
+
+// Limits for a node that refers to a large graph.
+const (
+	maxDepth  = 12
+	maxValues = 20_000
+)
+
+// A copier copies one node or message.
+type copier struct {
+	values int
+	open   []pointer // that lead to the value being copied
+	seen   map[pointer]bool
+}
+
+type pointer struct {
+	typ     reflect.Type
+	address uintptr
+}
+
+func newCopier() *copier { return &copier{seen: map[pointer]bool{}} }
+
+// copy returns nil for what says nothing about a protocol, such as a function or a mutex.
+func (c *copier) copy(v reflect.Value, depth int) *value {
+	c.values++
+	switch {
+	case !v.IsValid():
+		return &value{text: "nil", zero: true}
+	case depth > maxDepth || c.values > maxValues:
+		return &value{text: "…"}
+	case v.Kind() == reflect.Interface:
+		return c.copy(v.Elem(), depth)
+	}
+	switch x := v.Interface().(type) {
+	case sim.ReplyTo:
+		return &value{text: x.Node().String(), zero: v.IsZero()}
+	case time.Time:
+		return &value{text: x.UTC().Format("15:04:05.999999999"), zero: x.IsZero()}
+	case error:
+		return &value{text: strconv.Quote(fmt.Sprint(x))}
+	}
+	out := c.content(v, depth)
+	if s, ok := v.Interface().(fmt.Stringer); ok && out != nil && out.text != "nil" && depth > 0 {
+		out.text, out.own = cmp.Or(fmt.Sprint(s), `""`), true
+	}
+	return out
+}
+
+func (c *copier) content(v reflect.Value, depth int) *value {
+	switch v.Kind() {
+	case reflect.Func, reflect.Chan, reflect.UnsafePointer, reflect.Uintptr:
+		return nil
+	case reflect.Pointer:
+		return c.target(v, depth)
+	case reflect.Struct:
+		return c.fields(v, depth)
+	case reflect.Map:
+		return c.entries(v, depth)
+	case reflect.Slice, reflect.Array:
+		return c.elements(v, depth)
+	case reflect.String:
+		return &value{text: quoted(v.String()), zero: v.Len() == 0}
+	}
+	return &value{text: fmt.Sprint(v.Interface()), zero: v.IsZero()}
+}
+
+func (c *copier) target(v reflect.Value, depth int) *value {
+	p := pointer{v.Type(), v.Pointer()}
+	switch {
+	case v.IsNil():
+		return &value{text: "nil", zero: true}
+	case slices.Contains(c.open, p):
+		return nil
+	}
+	c.open = append(c.open, p)
+	out := c.copy(v.Elem(), depth)
+	c.open = c.open[:len(c.open)-1]
+	if out != nil {
+		out.zero = false
+	}
+	return out
+}
+
+// fields prints those that are zero only at the top.
+func (c *copier) fields(v reflect.Value, depth int) *value {
+	if steps.IsPerNode(v.Type()) {
+		return c.entries(reflect.ValueOf(steps.ByNode(v)), depth)
+	}
+	t := v.Type()
+	if steps.Opaque(t) && t != reflect.TypeFor[sim.Envelope]() {
+		return nil
+	}
+	if !v.CanAddr() { // unexported fields are read through their addresses
+		addressable := reflect.New(t).Elem()
+		addressable.Set(v)
+		v = addressable
+	}
+	c.seen[pointer{v.Addr().Type(), v.Addr().Pointer()}] = true
+	out := &value{shape: record}
+	for i := range t.NumField() {
+		f := t.Field(i)
+		part := c.copy(reflect.NewAt(f.Type, v.Field(i).Addr().UnsafePointer()).Elem(), depth+1)
+		switch {
+		case part == nil:
+		case f.Anonymous && part.shape == record && !part.own && promotesAll(t, i, part):
+			out.parts = append(out.parts, part.parts...)
+		default:
+			part.name = f.Name
+			out.parts = append(out.parts, part)
+		}
+	}
+	if len(out.parts) == 0 && t.NumField() > 0 {
+		return nil
+	}
+	out.describe(func(p *value) bool { return depth == 0 || !p.zero })
+	return out
+}
+
+// promotesAll reports whether no field of an embedded struct is shadowed.
+func promotesAll(t reflect.Type, field int, embedded *value) bool {
+	return !slices.ContainsFunc(embedded.parts, func(p *value) bool {
+		f, ok := t.FieldByName(p.name)
+		return !ok || f.Index[0] != field
+	})
+}
+
+func (c *copier) entries(v reflect.Value, depth int) *value {
+	type entry struct {
+		key   string
+		value reflect.Value
+	}
+	if v.Len() > maxValues {
+		return &value{text: fmt.Sprintf("(%d entries)", v.Len())}
+	}
+	var all []entry
+	for k, x := range v.Seq2() {
+		if key := newCopier().copy(k, depth+1); key != nil {
+			all = append(all, entry{key.text, x})
+		}
+	}
+	slices.SortFunc(all, func(a, b entry) int { return compareKeys(a.key, b.key) })
+	out := &value{shape: table}
+	for _, e := range all {
+		part := cmp.Or(c.copy(e.value, depth+1), &value{text: "_"})
+		part.name = e.key
+		out.parts = append(out.parts, part)
+	}
+	slices.SortStableFunc(out.parts, func(a, b *value) int { // different keys may print alike
+		return cmp.Or(compareKeys(a.name, b.name), cmp.Compare(a.text, b.text))
+	})
+	out.describe(func(*value) bool { return true })
+	return out
+}
+
+// compareKeys puts n2 before n10.
+func compareKeys(a, b string) int { return cmp.Or(len(a)-len(b), cmp.Compare(a, b)) }
+
+// describe makes the text of a record or table from some of its parts.
+func (v *value) describe(shown func(*value) bool) {
+	var texts []string
+	for _, p := range v.parts {
+		if shown(p) {
+			texts = append(texts, p.name+":"+p.text)
+		}
+	}
+	v.text, v.zero = "{"+strings.Join(texts, " ")+"}", len(texts) == 0
+}
+
+func (c *copier) elements(v reflect.Value, depth int) *value {
+	if v.Kind() == reflect.Slice && v.Type().Elem() == reflect.TypeFor[byte]() {
+		return &value{text: quoted(string(v.Bytes())), zero: v.Len() == 0}
+	}
+	if v.Len() > maxValues {
+		return &value{text: fmt.Sprintf("(%d elements)", v.Len())}
+	}
+	out := &value{shape: list, zero: v.Len() == 0 || v.IsZero()}
+	for i := range v.Len() {
+		out.parts = append(out.parts, cmp.Or(c.copy(v.Index(i), depth+1), &value{text: "_"}))
+	}
+	out.text = listText(out.parts)
+	return out
+}
+
+func listText(parts []*value) string {
+	texts := make([]string, len(parts))
+	for i, p := range parts {
+		texts[i] = p.text
+	}
+	return "[" + strings.Join(texts, " ") + "]"
+}
+
+// quoted prints a string. Of binary data it prints a few bytes, or else the size and a checksum.
+func quoted(s string) string {
+	const fewBytes = 8
+	binary := func(r rune) bool { return r == utf8.RuneError || !unicode.IsPrint(r) && r != '\n' }
+	switch {
+	case !strings.ContainsFunc(s, binary):
+		return strconv.Quote(s)
+	case len(s) <= fewBytes:
+		return fmt.Sprint([]byte(s))
+	}
+	return fmt.Sprintf("(%d bytes #%04x)", len(s), uint16(crc32.ChecksumIEEE([]byte(s))))
+}
+
+// brief is the text in about so many characters. A collection keeps its ends, and a record all its fields.
+func (v *value) brief(room int) string {
+	const leastRoom = 40
+	switch {
+	case len(v.text) <= room:
+		return v.text
+	case v.shape == scalar || v.own:
+		return Shorten(v.text, room)
+	case v.shape != record:
+		return v.ends(room)
+	}
+	long := 0
+	for _, p := range v.parts {
+		if len(p.text) > leastRoom {
+			long++
+		}
+	}
+	var texts []string
+	for _, p := range v.parts {
+		if !p.zero || v.name == wholeMessage {
+			texts = append(texts, p.name+":"+p.brief(max(room/max(long, 1), leastRoom)))
+		}
+	}
+	return "{" + strings.Join(texts, " ") + "}"
+}
+
+// wholeMessage is the name of a message, as opposed to a part of one.
+const wholeMessage = "."
+
+// ends prints the first part of a collection, and as many of the last as there is room for.
+func (v *value) ends(room int) string {
+	text := func(p *value) string { return strings.TrimPrefix(p.name+":", ":") + p.brief(room/min(len(v.parts), 2)) }
+	texts := []string{text(v.parts[0])}
+	used := len(texts[0])
+	for i := len(v.parts) - 1; i > 0; i-- {
+		next := text(v.parts[i])
+		used += len(next) + 1
+		if used > room && len(texts) > 1 {
+			texts = slices.Insert(texts, 1, fmt.Sprintf("…%d more…", i))
+			break
+		}
+		texts = slices.Insert(texts, 1, next)
+	}
+	return v.text[:1] + strings.Join(texts, " ") + v.text[len(v.text)-1:]
+}
+
+// Shorten cuts the middle out of a text of more than so many characters.
+func Shorten(text string, room int) string {
+	runes := []rune(text)
+	if len(runes) <= room {
+		return text
+	}
+	return string(runes[:room/2]) + "…" + string(runes[len(runes)-room/2:])
+}
