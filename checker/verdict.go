@@ -96,8 +96,8 @@ func (r Result) WithRetry(again func(Budget) Result) Result {
 	return r
 }
 
-// CanRetry reports whether r is undecided, and a larger budget may decide it.
-func (r Result) CanRetry() bool { return r.Verdict == Unknown && r.again != nil }
+// CanRetry reports whether Retry would judge r again. It is not part of the API.
+func (r Result) CanRetry() evidence.Retryable { return r.Verdict == Unknown && r.again != nil }
 
 // Retry judges an undecided result again, with another budget. Others stay as they are.
 func (r Result) Retry(budget Budget) Result {

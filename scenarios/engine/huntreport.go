@@ -155,9 +155,14 @@ func (r *HuntReport) addUndecided(other *HuntReport) {
 	}
 }
 
-// Add adds the counts and the coverage of a report on other seeds. It leaves the lists of runs, the known causes and the
+// Internals is for simctl, and not part of the API.
+func (r *HuntReport) Internals() hunt.ReportInternals[HuntReport] {
+	return hunt.ReportInternals[HuntReport]{Add: r.addCounts}
+}
+
+// addCounts adds the counts and the coverage of a report on other seeds. It leaves the lists of runs, the known causes and the
 // measures as they are.
-func (r *HuntReport) Add(other *HuntReport) {
+func (r *HuntReport) addCounts(other *HuntReport) {
 	r.Ran += other.Ran
 	r.Events += other.Events
 	r.VirtualNS += other.VirtualNS

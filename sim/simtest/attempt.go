@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"distsim/faults"
+	"distsim/internal/evidence"
 	"distsim/internal/hunt"
 	"distsim/sim/run"
 )
@@ -82,12 +83,13 @@ func (r *runner) judge(t testing.TB, a attempt) (*Outcome, hunt.Standing, error)
 
 // execute runs a plan. The trial may be nil after an error.
 func (r *runner) execute(t testing.TB, a attempt, opt run.Options) (tr *trial, err error) {
-	asserted, skipped := r.failsTest(t, a, func() (exited bool) {
+	asserted, skipped := r.failsTest(t, a, func() bool {
+		var exited evidence.Exited
 		if tr, err = r.cfg.trial(a.plan, r.builder(t), opt); err == nil {
 			r.warnOfControl()
 			exited, err = tr.Try()
 		}
-		return exited
+		return bool(exited)
 	})
 	if asserted && tr != nil { // its run is not repeated to record it, or the test would say everything twice
 		tr.told, tr.asserted = true, true

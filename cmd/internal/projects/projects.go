@@ -14,3 +14,9 @@ var Default Opener
 
 // TestPrefix begins the name of the scenario of a go test: go-test/PACKAGE.TEST.
 const TestPrefix = "go-test/"
+
+// A Test is a go test that has been built and started.
+type Test struct {
+	Scenario *scenarios.Scenario
+	Digest   string // is equal for copies of its sources that the same toolchain compiles, wherever they are
+}

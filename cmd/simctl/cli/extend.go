@@ -39,10 +39,11 @@ func (k Kit) Projects() projects.Opener {
 	}
 }
 
-// GoTest builds and starts the go test PACKAGE.TEST of the working directory, for so many parallel runs. The digest is
-// equal for copies of its sources that the same toolchain compiles, wherever they are.
-func (k Kit) GoTest(ctx context.Context, name string, parallel int) (_ *scenarios.Scenario, digest string, _ error) {
-	return k.a.env.FleetTest(ctx, name, parallel)
+// GoTest builds and starts the go test PACKAGE.TEST of the working directory, for so many parallel runs.
+// It is for simfleet, and not part of the API.
+func (k Kit) GoTest(ctx context.Context, name string, parallel int) (projects.Test, error) {
+	s, digest, err := k.a.env.FleetTest(ctx, name, parallel)
+	return projects.Test{Scenario: s, Digest: digest}, err
 }
 
 // Hunt is simctl's hunt command. prepare gives each hunt a Crew, which must keep its own journal.

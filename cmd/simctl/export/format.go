@@ -17,7 +17,7 @@ type Format struct {
 	Shows string // what it is for, in a few words
 
 	// Values says that the format needs the values of operations. Those of a run in another
-	// process are texts, until remote.Host.Values is called.
+	// process are texts.
 	Values bool
 
 	write func(w io.Writer, r *Run) error

@@ -26,8 +26,8 @@ func (f *fleet) openTest(ctx context.Context, lanes int) error {
 	if f.test == "" {
 		return nil
 	}
-	s, digest, err := f.GoTest(ctx, f.test, lanes)
-	f.scenarios, f.testBuild = []*scenarios.Scenario{s}, "-test-"+digest
+	test, err := f.GoTest(ctx, f.test, lanes)
+	f.scenarios, f.testBuild = []*scenarios.Scenario{test.Scenario}, "-test-"+test.Digest
 	return err
 }
 

@@ -11,5 +11,5 @@
 // also lowers its parameters. simtest.Run answers the requests; a test harness of your own calls
 // [ServeSubject]. In a result, Trace.NodeNames has the names of servers, which planfile.DecodeNamed
 // accepts in a plan. Auditor is the client that the audit has added, and WorkloadClients counts the
-// clients of the workload. Operations are texts, until [Host.Values] is called.
+// clients of the workload. Operations are texts.
 package remote

@@ -17,6 +17,7 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/child"
+	"distsim/internal/hunt"
 	"distsim/sim/run"
 	fields "distsim/sim/run/internal/values"
 )
@@ -205,9 +206,14 @@ func (h *Host) ask(q *request) (*reply, error) {
 	return &r, nil
 }
 
-// CPUTime is that of the test and its guests until its latest reply. For a test whose distsim is too old to tell, it is the
+// Internals is for simctl, and not part of the API.
+func (h *Host) Internals() hunt.HostInternals {
+	return hunt.HostInternals{CPUTime: h.cpuTime, Values: h.values}
+}
+
+// cpuTime is that of the test and its guests until its latest reply. For a test whose distsim is too old to tell, it is the
 // real time of its runs.
-func (h *Host) CPUTime() time.Duration { return time.Duration(h.cpu.Load()) }
+func (h *Host) cpuTime() time.Duration { return time.Duration(h.cpu.Load()) }
 
 // ErrLost is the error of a Host whose test has ended or does not respond. It runs no further plans.
 var ErrLost = errors.New("the test ended in the middle of a run")

@@ -14,10 +14,10 @@ import (
 	"distsim/sim/run"
 )
 
-// Values runs the plan of a result again, and sets its Operations. Inputs and outputs that have the type of
+// values runs the plan of a result again, and sets its Operations. Inputs and outputs that have the type of
 // one of the samples are then values, and all others texts. Only exported fields are sent.
 // The operations of a spec.Register hold an int64, uint64 or string.
-func (h *Host) Values(of *run.Result, samples ...any) error {
+func (h *Host) values(of *run.Result, samples ...any) error {
 	q, err := requestOf(of.Plan, run.Options{})
 	if err != nil {
 		return err

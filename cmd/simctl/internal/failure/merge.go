@@ -96,7 +96,7 @@ func addShard(sum, rep *scenarios.HuntReport) error {
 		addTotals(sum, rep)
 	}
 	addKnown(sum, rep.Known)
-	sum.Add(rep)
+	sum.Internals().Add(rep)
 	return nil
 }
 
