@@ -22,8 +22,10 @@ func (x *index) effectTexts(step *sim.Record) (texts []string) {
 			}
 			continue
 		}
-		head := "sends " + x.message(r, x.unseenFields(step, sends, i)) + x.haste(r) + " to "
-		if head == previous {
+		head := "sends " + x.message(r, x.unseenFields(step, sends, i)) + " to "
+		if head == previous && sends[max(i-1, 0)].Peer == r.Peer {
+			texts[last] += ", again to " + x.receiver(r)
+		} else if head == previous {
 			texts[last] += ", " + x.receiver(r)
 		} else {
 			texts, previous = append(texts, head+x.receiver(r)), head
@@ -49,6 +51,8 @@ func (x *index) effectText(r *sim.Record) string {
 		return "completes " + strings.Replace(text, " -> ", " = ", 1)
 	case sim.KindLog:
 		return "logs: " + text
+	case sim.KindDraw:
+		return fmt.Sprintf("draws %d for %q", int64(r.Due), x.trace.NameOf(&r.Core))
 	case sim.KindSend: // a duplicate
 		return ""
 	}
@@ -92,31 +96,40 @@ func (x *index) unseenFields(step *sim.Record, sends []*sim.Record, i int) strin
 func (x *index) haste(send *sim.Record) string {
 	for _, r := range x.effects[send.Cause] {
 		if r.Kind == sim.KindSync && r.Fate == sim.Delivered && send.Kind == sim.KindSend && r.Seq < send.Seq && send.Cause2 == 0 && send.At < r.Due {
-			return " without waiting for the sync"
+			return "without waiting for the sync"
 		}
 	}
 	return ""
 }
 
-// receiver names it, and says why the message does not arrive if that matters.
+// receiver names that of a message, with notes.
 func (x *index) receiver(send *sim.Record) string {
+	notes := slices.DeleteFunc([]string{x.haste(send), x.loss(send)}, func(note string) bool { return note == "" })
+	if len(notes) == 0 {
+		return peer(send)
+	}
+	return peer(send) + " (" + strings.Join(notes, "; ") + ")"
+}
+
+// loss says why a message does not arrive, if that matters.
+func (x *index) loss(send *sim.Record) string {
 	why := phrase.Of(send, "").Loss()
 	switch miss := x.outcome[send.Seq]; {
+	case send.Kind == sim.KindUnsent && send.Due == 0:
+		why = "never sent: the node stops before its sync ends"
 	case send.Kind == sim.KindUnsent:
+	case send.Fate == sim.Cut:
+		why = "cut off"
 	case !x.missed(send) && (send.Fate == sim.Lost || why == "" && miss == nil):
 		why = ""
 	case miss != nil:
 		why = phrase.Of(miss, "").Loss()
+	case why == "" && x.isPaused(send.Peer, x.end) && send.Due <= x.trace.At(x.end).At:
+		why = "paused"
 	case why == "" && x.delayed(send):
 		why = "late: still on its way"
-	case why == "":
+	case why == "" && x.trace.At(x.end).At-send.At > sim.Time(x.values.Latency):
 		why = "still on its way"
 	}
-	switch why {
-	case "":
-		return peer(send)
-	case "cut":
-		why = "cut off"
-	}
-	return peer(send) + " (" + why + ")"
+	return why
 }

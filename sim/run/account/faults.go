@@ -23,7 +23,8 @@ func (x *index) missed(send *sim.Record) bool {
 		return false
 	}
 	over := len(x.steps) == 0 || send.Cause >= x.steps[len(x.steps)-1]
-	return !over && slices.Contains(x.finding.Nodes, send.Peer) || x.lastTimer[send.Node] > send.Seq && !slices.ContainsFunc(x.effects[send.Cause], arrives)
+	involved := slices.Contains(x.finding.Nodes, send.Peer) && !x.isPaused(send.Peer, send.Seq)
+	return involved && !over || x.lastTimer[send.Node] > send.Seq && !slices.ContainsFunc(x.effects[send.Cause], arrives)
 }
 
 // delayed reports whether the plan makes a message or a sync take longer than any does without a fault, and that much
@@ -79,6 +80,9 @@ func (x *index) continues(next, f story.Fault) bool {
 
 // resumed is the record that ends a fault, or the chain of pauses that it begins; 0 if none does.
 func (x *index) resumed(f story.Fault) uint64 {
+	if f.Kind != "pause" {
+		return f.Ended
+	}
 	for _, next := range x.faults {
 		if f.Ended != 0 && x.continues(next, f) && (next.Ended == 0 || next.Ended > f.Ended) {
 			f = next
@@ -184,6 +188,9 @@ func (t tally) String() string {
 func (x *index) faultNotes(t tally) (notes []string) {
 	if len(t) > 1 {
 		notes = append(notes, "Faults: "+t.String()+".")
+	}
+	if len(x.number) > len(x.steps) {
+		notes = append(notes, "The heading counts only the fault phase.")
 	}
 	var idle []sim.NodeID
 	for _, f := range x.faults {

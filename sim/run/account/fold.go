@@ -11,7 +11,7 @@ import (
 
 // mayBeIdle reports whether a step, as far as the trace shows, at most sends messages. The last one is never idle.
 func (x *index) mayBeIdle(r *sim.Record) bool {
-	acts := func(e *sim.Record) bool { return e.Kind != sim.KindSend }
+	acts := func(e *sim.Record) bool { return e.Kind != sim.KindSend && e.Kind != sim.KindDraw }
 	return (r.Kind == sim.KindTimer || r.Kind == sim.KindDeliver) && x.number[r.Seq] < len(x.number) &&
 		len(x.views[r.Seq]) == 0 && !slices.ContainsFunc(x.effects[r.Seq], acts)
 }

@@ -3,6 +3,7 @@ package account
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"distsim/checker"
 	"distsim/checker/story"
@@ -31,6 +32,7 @@ type index struct {
 	effects   map[uint64][]*sim.Record     // of each step
 	outcome   map[uint64]*sim.Record       // of each send or sync: its delivery, miss or completion
 	calls     map[sim.NodeID][]*sim.Record // the steps in which a node's handler ran
+	pauses    map[sim.NodeID][]*sim.Record // their beginnings and ends
 	lastTimer map[sim.NodeID]uint64
 	views     map[uint64][]Change
 	view      map[sim.NodeID][]Change // at the end
@@ -43,7 +45,7 @@ func newIndex(r *run.Result, f *run.Finding) *index {
 		result: r, finding: f, trace: r.Trace, steps: extent.Steps(r, f),
 		teller: story.New(r.Trace, r.Servers, r.Clients), clocks: wallclock.Of(r.Trace),
 		number: map[uint64]int{}, effects: map[uint64][]*sim.Record{}, outcome: map[uint64]*sim.Record{},
-		calls: map[sim.NodeID][]*sim.Record{}, lastTimer: map[sim.NodeID]uint64{},
+		calls: map[sim.NodeID][]*sim.Record{}, pauses: map[sim.NodeID][]*sim.Record{}, lastTimer: map[sim.NodeID]uint64{},
 		views: map[uint64][]Change{}, view: map[sim.NodeID][]Change{}, overrides: map[sim.Identity]int64{},
 	}
 	x.faults = x.teller.Faults()
@@ -78,6 +80,12 @@ func (x *index) add(r *sim.Record) {
 		x.lastTimer[r.Node] = r.Seq
 	case sim.KindDeliver, sim.KindMiss, sim.KindSynced:
 		x.outcome[r.Cause] = r
+	case sim.KindPause, sim.KindResume, sim.KindCrash:
+		x.pauses[r.Node] = append(x.pauses[r.Node], r)
+	case sim.KindDraw: // a choice, such as that of Buggify; a duration shows in its timer
+		if r.Node.IsServer() && r.Due > 0 && r.Due < sim.Time(time.Microsecond) {
+			x.effects[r.Cause] = append(x.effects[r.Cause], r)
+		}
 	case sim.KindUnsent:
 		x.effects[r.Cause2] = append(x.effects[r.Cause2], r)
 	case sim.KindSend, sim.KindWrite, sim.KindSync, sim.KindInvoke, sim.KindReturn, sim.KindLog, sim.KindHalt:
@@ -150,6 +158,15 @@ func (x *index) operations() (n int) {
 func (x *index) callsAfter(node sim.NodeID, seq uint64) []*sim.Record {
 	i, _ := slices.BinarySearchFunc(x.calls[node], seq+1, func(r *sim.Record, seq uint64) int { return cmp.Compare(r.Seq, seq) })
 	return x.calls[node][i:]
+}
+
+func (x *index) isPaused(node sim.NodeID, seq uint64) bool {
+	for _, r := range slices.Backward(x.pauses[node]) {
+		if r.Seq <= seq {
+			return r.Kind == sim.KindPause
+		}
+	}
+	return false
 }
 
 // delivery returns the step that receives a message, or nil.

@@ -17,6 +17,7 @@ import (
 // rows describes the events from one record to another. The result is not nil.
 func (x *index) rows(first, last uint64) []Row {
 	rows := []Row{}
+	phaseBegan := sim.Never
 	for seq := first; seq <= last; seq++ {
 		r := x.trace.At(seq)
 		switch {
@@ -24,13 +25,26 @@ func (x *index) rows(first, last uint64) []Row {
 			rows = append(rows, x.step(r))
 		case r.Kind == sim.KindBoot:
 			rows = x.appendStart(rows, r)
+		case r.Kind == sim.KindHeal && r.At == phaseBegan:
 		case r.Kind == sim.KindFault || r.Kind == sim.KindHeal:
 			rows = append(rows, x.faultRows(r)...)
 		case r.Kind == sim.KindPhase && seq > x.first:
-			rows = append(rows, event(r, "The "+phrase.PhaseName(r.Text)+" begins"))
+			rows = append(rows, x.phase(r))
+			phaseBegan = r.At
 		}
 	}
 	return rows
+}
+
+func (x *index) phase(r *sim.Record) Row {
+	row := event(r, "The "+phrase.PhaseName(r.Text)+" begins")
+	if l := x.result.Liveness; r.Text == "core" && l != nil {
+		row.Notes = []string{"faults end", "healthy: " + nodeList(l.Core)}
+		if len(l.Stopped) > 0 {
+			row.Notes = append(row.Notes, "stopped for the check: "+nodeList(l.Stopped))
+		}
+	}
+	return row
 }
 
 func event(r *sim.Record, text string) Row { return Row{AtNS: int64(r.At), Record: r.Seq, Text: text} }

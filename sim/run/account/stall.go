@@ -27,8 +27,10 @@ type stall struct {
 	lastCalls []uint64         // of each healthy server
 }
 
-// A kind is the steps with the same node, sender, types of messages and changed View fields. All clients count as one.
+// A kind is the steps with the same node, sender, types of messages, flags and changed View fields.
+// All clients count as one.
 type kind struct {
+	first         uint64 // record
 	times, lately int
 	text          string // of its latest message
 	varies        bool   // that text, in the second half
@@ -74,7 +76,7 @@ func (s *stall) classify() (late []*sim.Record) {
 		}
 		r := s.trace.At(seq)
 		key := s.key(r)
-		k := cmp.Or(byKey[key], &kind{})
+		k := cmp.Or(byKey[key], &kind{first: seq})
 		byKey[key], s.kinds[seq] = k, k
 		k.times++
 		if seq > s.last && len(s.early) < earlySteps {
@@ -92,7 +94,7 @@ func (s *stall) classify() (late []*sim.Record) {
 
 func (s *stall) key(r *sim.Record) string {
 	anyClient := func(id sim.NodeID) sim.NodeID { return min(id, sim.Client(1)) } // clients come after servers
-	key := fmt.Append(nil, anyClient(r.Node), r.Kind, r.Type)
+	key := fmt.Append(nil, anyClient(r.Node), r.Kind, r.Type, strings.Contains(r.Text, ":true"), strings.Contains(r.Text, ":false"))
 	if r.Node.IsServer() {
 		key = fmt.Append(key, " ", anyClient(r.Peer))
 	}
@@ -150,7 +152,7 @@ func (s *stall) describe() *Stall {
 		row := s.step(s.trace.At(seq))
 		row.Step, row.Notes, row.Times = 0, nil, s.kinds[seq].times
 		if s.kinds[seq].varies {
-			row.Notes = []string{"the values vary"}
+			row.Notes = []string{"values vary"}
 		}
 		out.Exchange = append(out.Exchange, row)
 	}
@@ -166,42 +168,45 @@ func (s *stall) wayIn() []Row {
 			routine[field(c)] = true
 		}
 	}
-	news := map[uint64]bool{}
+	var news []int // steps
 	until := s.last
 	for until < s.end && s.number[until+1] == 0 && s.trace.At(until+1).At == s.trace.At(s.last+1).At {
 		until++
 	}
 	for _, seq := range s.early {
-		changes := s.values.Steps[seq].Changes
 		r := s.trace.At(seq)
-		rare := !s.kinds[seq].repeats() && (len(s.samples) == 0 || !s.mayBeIdle(r))
-		news[seq] = rare || slices.ContainsFunc(changes, func(c values.Change) bool { return !routine[field(c)] })
-		if news[seq] && (r.Node.IsServer() || len(s.samples) == 0) {
-			until = seq
+		changes := s.values.Steps[seq].Changes
+		rare := !s.kinds[seq].repeats() && (!s.mayBeIdle(r) || s.kinds[seq].first == seq)
+		novel := slices.ContainsFunc(changes, func(c values.Change) bool { return !routine[field(c)] })
+		if len(s.samples) == 0 || r.Node.IsServer() && (rare || novel) {
+			news, until = append(news, s.number[seq]), seq
 		}
 	}
 	rows := s.folded(s.rows(s.last+1, until), earlyRows)
-	if len(rows) > earlyRows {
-		rows = omit(rows, func(i int) bool {
-			return rows[i].Step > 0 && (!news[rows[i].Record] || s.trace.At(rows[i].Record).Node.IsClient())
+	if len(rows) > earlyRows/2 {
+		rows = omit(rows, "routine steps, not shown", func(i int) bool {
+			return !slices.ContainsFunc(news, func(n int) bool { return rows[i].Step <= n && n <= max(rows[i].Step, rows[i].LastStep) })
 		})
 	}
-	return omit(rows, func(i int) bool { return rows[i].Step > 0 && i >= earlyRows/2 && i < len(rows)-earlyRows/2 })
+	return omit(rows, "not shown", func(i int) bool { return i >= earlyRows/2 && i < len(rows)-earlyRows/2 })
 }
 
-// omit replaces each stretch of some steps by a row that says so.
-func omit(rows []Row, omitted func(i int) bool) (out []Row) {
-	const text = "not shown"
-	for i, row := range rows {
-		last := len(out) - 1
-		switch {
-		case !omitted(i) && row.Text != text:
-			out = append(out, row)
-		case last >= 0 && out[last].Text == text:
-			out[last].LastStep = max(row.Step, row.LastStep)
-		default:
-			out = append(out, Row{Step: row.Step, LastStep: row.LastStep, AtNS: row.AtNS, Record: row.Record, Text: text})
+// omit replaces each long stretch of some rows by one with a text.
+func omit(rows []Row, text string, omitted func(i int) bool) (out []Row) {
+	const fewest = 4
+	for i := 0; i < len(rows); {
+		end := i
+		for end < len(rows) && rows[end].Step > 0 && omitted(end) {
+			end++
 		}
+		if end-i < fewest {
+			out = append(out, rows[i])
+			i++
+			continue
+		}
+		first, last := rows[i], rows[end-1]
+		out = append(out, Row{Step: first.Step, LastStep: max(last.Step, last.LastStep), AtNS: first.AtNS, Record: first.Record, Text: text})
+		i = end
 	}
 	return out
 }

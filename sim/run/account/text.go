@@ -120,7 +120,7 @@ func (p *printer) stall(s *Stall) {
 // violation keeps the lines of the checker's words, which tests look for.
 func (p *printer) violation(r Row, width int) {
 	margin := "✗" + p.margin(r)[1:]
-	for text := range strings.SplitSeq(r.head(), "\n") {
+	for text := range strings.SplitSeq(strings.TrimSpace(r.Text+" "+r.aside()), "\n") {
 		lines := []string{escape.Line(text)}
 		if width > 0 {
 			lines = phrase.Wrap(lines[0], max(width-length(margin), leastRoom))
@@ -132,20 +132,40 @@ func (p *printer) violation(r Row, width int) {
 	}
 }
 
-func (r Row) head() string {
-	text := strings.TrimSpace(r.Node + " " + r.Text)
-	if len(r.Notes) > 0 {
-		text += " (" + strings.Join(r.Notes, "; ") + ")"
+func (r Row) aside() string {
+	if len(r.Notes) == 0 {
+		return ""
 	}
-	return text
+	return "(" + strings.Join(r.Notes, "; ") + ")"
+}
+
+// wrap breaks a text at the least nested space in the second half of each line.
+func wrap(text string, room int) (lines []string) {
+	rest := []rune(escape.Line(text))
+	for len(rest) > room {
+		cut, depth, least := room, 0, room
+		for i, c := range rest[:room] {
+			switch {
+			case strings.ContainsRune("([{", c):
+				depth++
+			case strings.ContainsRune(")]}", c):
+				depth--
+			case c == ' ' && i >= room/2 && depth <= least && rest[i+1] != '(':
+				cut, least = i+1, depth
+			}
+		}
+		lines = append(lines, strings.TrimSuffix(string(rest[:cut]), " "))
+		rest = rest[cut:]
+	}
+	return append(lines, string(rest))
 }
 
 // row writes the event, the changes and the effects. Each of the latter begins a line unless all of it fits the one before.
 func (p *printer) row(margin string, r Row) {
 	const hanging = "   "
-	room := max(p.width-length(margin)-len(hanging), leastRoom)
-	lines := phrase.Wrap(escape.Line(r.head()), room)
-	lead := ": "
+	room := max(p.width-length(margin)-len(hanging+","), leastRoom)
+	lines := wrap(strings.TrimSpace(r.Node+" "+r.Text), room)
+	lead := " "
 	add := func(clauses []string, separator string) {
 		for i, clause := range clauses {
 			last := &lines[len(lines)-1]
@@ -156,11 +176,18 @@ func (p *printer) row(margin string, r Row) {
 			if length(*last+lead+escape.Line(needed)) <= room {
 				*last += lead + escape.Line(clause)
 			} else {
-				lines = append(lines, phrase.Wrap(escape.Line(clause), room)...)
+				if i > 0 {
+					*last += strings.TrimSpace(separator)
+				}
+				lines = append(lines, wrap(clause, room)...)
 			}
 			lead = separator
 		}
 	}
+	if len(r.Notes) > 0 {
+		add([]string{r.aside()}, "")
+	}
+	lead = ": "
 	add(changeTexts(r.Changes), ", ")
 	if len(r.Changes) > 0 {
 		lead = "; "

@@ -36,6 +36,18 @@ func (e *explainer) testShownFaults(a *account.Account) string {
 	return "The run passes without " + strings.Join(ways, ", or ") + "."
 }
 
+// numberUnusual finds the unusual steps in the account.
+func (x *Explanation) numberUnusual() {
+	if x.Unusual == nil || !x.Account.Whole() {
+		return
+	}
+	for i, s := range x.Unusual.Steps {
+		if at := slices.IndexFunc(x.Account.Rows, func(r account.Row) bool { return r.Record == s.Record }); at >= 0 {
+			x.Unusual.Steps[i].Step = x.Account.Rows[at].Step
+		}
+	}
+}
+
 // wholeText is every step, the violation and the notes.
 func (x *Explanation) wholeText(width int) string {
 	var notes []string

@@ -155,10 +155,10 @@ func (r *Reader) read(n *node) {
 	n.state, n.stale = &value{shape: record}, false
 	for i, handler := range n.parts {
 		v := reflect.ValueOf(handler)
-		if i > 0 && c.seen[pointer{v.Type(), v.Pointer()}] {
+		if i > 0 && c.seen[pointer{v.Type(), v.UnsafePointer()}] > 0 {
 			continue
 		}
-		switch part := c.copy(v, 0); {
+		switch part := c.twice(v); {
 		case part == nil:
 		case i == 0 && part.shape == record:
 			n.state.parts = part.parts
@@ -197,7 +197,7 @@ func payload(m sim.Message) string {
 	case sim.Summarizer, interface{ String() string }:
 		return Shorten(sim.Summary(m), newRoom)
 	}
-	v := newCopier().copy(reflect.ValueOf(m), 0)
+	v := newCopier().twice(reflect.ValueOf(m))
 	if v == nil {
 		return ""
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"hash/crc32"
+	"maps"
 	"reflect"
 	"slices"
 	"strconv"
@@ -11,6 +12,7 @@ import (
 	"time"
 	"unicode"
 	"unicode/utf8"
+	"unsafe"
 
 	"distsim/sim"
 	"distsim/sim/run/internal/steps"
@@ -44,16 +46,29 @@ const (
 // A copier copies one node or message.
 type copier struct {
 	values int
-	open   []pointer // that lead to the value being copied
-	seen   map[pointer]bool
+	open   []pointer       // that lead to the value being copied
+	seen   map[pointer]int // the least depth at which a struct has been copied
+	home   map[pointer]int // seen of an earlier pass
+	shares bool            // several paths lead to a linked struct
 }
 
 type pointer struct {
 	typ     reflect.Type
-	address uintptr
+	address unsafe.Pointer // keeps a temporary copy from giving its address to another
 }
 
-func newCopier() *copier { return &copier{seen: map[pointer]bool{}} }
+func newCopier() *copier { return &copier{seen: map[pointer]int{}} }
+
+// twice is copy, but a linked struct appears only at the end of the shortest path to it.
+func (c *copier) twice(v reflect.Value) *value {
+	before := maps.Clone(c.seen)
+	out := c.copy(v, 0)
+	if !c.shares {
+		return out
+	}
+	c.home, c.seen = c.seen, before
+	return c.copy(v, 0)
+}
 
 // copy returns nil for what says nothing about a protocol, such as a function or a mutex.
 func (c *copier) copy(v reflect.Value, depth int) *value {
@@ -100,12 +115,15 @@ func (c *copier) content(v reflect.Value, depth int) *value {
 }
 
 func (c *copier) target(v reflect.Value, depth int) *value {
-	p := pointer{v.Type(), v.Pointer()}
+	p := pointer{v.Type(), v.UnsafePointer()}
 	switch {
 	case v.IsNil():
 		return &value{text: "nil", zero: true}
 	case slices.Contains(c.open, p):
 		return nil
+	}
+	if c.elsewhere(p, depth) {
+		return c.reference(v.Elem(), depth)
 	}
 	c.open = append(c.open, p)
 	out := c.copy(v.Elem(), depth)
@@ -114,6 +132,46 @@ func (c *copier) target(v reflect.Value, depth int) *value {
 		out.zero = false
 	}
 	return out
+}
+
+// elsewhere reports whether a struct that points to others is copied in another place.
+func (c *copier) elsewhere(p pointer, depth int) bool {
+	seen, copied := c.seen[p]
+	home, known := c.home[p]
+	if !copied && !known || !linked(p.typ.Elem()) {
+		return false
+	}
+	c.shares = true
+	return copied && seen <= depth || known && home < depth
+}
+
+// linked reports whether a struct has pointers, or collections that may hold some.
+func linked(t reflect.Type) bool {
+	for f := range t.Fields() {
+		inner := f.Type
+		if inner.Kind() == reflect.Slice || inner.Kind() == reflect.Map {
+			inner = inner.Elem()
+		}
+		if inner.Kind() == reflect.Pointer || inner != f.Type && inner.Kind() == reflect.Struct {
+			return true
+		}
+	}
+	return false
+}
+
+// reference stands for a struct by its first field, if that is short.
+func (c *copier) reference(v reflect.Value, depth int) *value {
+	if k := v.Field(0).Kind(); k <= reflect.Complex128 || k == reflect.String || k == reflect.Struct {
+		if first := c.copy(field(v, 0), depth+1); first != nil && len(first.text) <= shortRoom {
+			return &value{text: "&{" + v.Type().Field(0).Name + ":" + first.text + " …}"}
+		}
+	}
+	return &value{text: "&{…}"}
+}
+
+// field reads one of an addressable struct, even if it is not exported.
+func field(v reflect.Value, i int) reflect.Value {
+	return reflect.NewAt(v.Field(i).Type(), v.Field(i).Addr().UnsafePointer()).Elem()
 }
 
 // fields prints those that are zero only at the top.
@@ -130,11 +188,11 @@ func (c *copier) fields(v reflect.Value, depth int) *value {
 		addressable.Set(v)
 		v = addressable
 	}
-	c.seen[pointer{v.Addr().Type(), v.Addr().Pointer()}] = true
+	c.seen[pointer{v.Addr().Type(), v.Addr().UnsafePointer()}] = depth
 	out := &value{shape: record}
 	for i := range t.NumField() {
 		f := t.Field(i)
-		part := c.copy(reflect.NewAt(f.Type, v.Field(i).Addr().UnsafePointer()).Elem(), depth+1)
+		part := c.copy(field(v, i), depth+1)
 		switch {
 		case part == nil:
 		case f.Anonymous && part.shape == record && !part.own && promotesAll(t, i, part):
