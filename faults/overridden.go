@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"distsim/internal/kernel"
 	"distsim/sim"
 )
 
@@ -60,9 +61,13 @@ func (m Model) longest(id sim.Identity) time.Duration {
 
 // OutsideModel says which override has decided what neither the seed could have drawn, nor a fault
 // within the model have caused; nil: none.
-func (o *Overriding) OutsideModel(m Model) error {
+func (o *Overriding) OutsideModel(m Model) error { return o.Outside(m, kernel.Delays{}) }
+
+// Outside is OutsideModel that also accepts latencies up to some delays. It is not part of the API.
+func (o *Overriding) Outside(m Model, d kernel.Delays) error {
 	for i, x := range o.list {
-		if !o.used[i] {
+		longest := either(x.ID.Subject == sim.OfSync, d.Sync, d.Message)
+		if !o.used[i] || x.ID.Purpose == sim.ForLatency && x.Value <= int64(longest) {
 			continue
 		}
 		if why := x.beyond(o.among[i], m); why != "" {

@@ -57,6 +57,9 @@ type Plan struct {
 	// MinChaos is how long the fault phase lasts at least, even beyond the system's limit. Zero leaves that to the system.
 	MinChaos time.Duration
 
+	// MaxChaos is how long the fault phase lasts at most, unless MinChaos is longer. Zero leaves that to the system.
+	MaxChaos time.Duration
+
 	// Comments are written into a file beside the faults and overrides that print as their keys. They have no
 	// effect on the run, and reading a file ignores them.
 	Comments map[string]string `json:"-"`
@@ -239,6 +242,9 @@ func (p *Plan) Check() error {
 	}
 	if p.MinChaos < 0 || p.MinChaos > MaxDuration {
 		return fmt.Errorf("min_chaos is %v, want 0s … %v", p.MinChaos, maxDurationText())
+	}
+	if p.MaxChaos < 0 || p.MaxChaos > MaxDuration {
+		return fmt.Errorf("max_chaos is %v, want 0s … %v", p.MaxChaos, maxDurationText())
 	}
 	for i, x := range p.Params {
 		if x.Name == "" || slices.ContainsFunc(p.Params[:i], func(y Param) bool { return y.Name == x.Name }) {

@@ -96,6 +96,9 @@ func (d *decoder) plan(root *node, asks func(string) ops.Vocabulary) faults.Plan
 	if n := f.take("min_chaos"); n != nil {
 		p.MinChaos = d.duration(n, "min_chaos", false)
 	}
+	if n := f.take("max_chaos"); n != nil {
+		p.MaxChaos = d.duration(n, "max_chaos", false)
+	}
 	if n := f.take("calm"); n != nil {
 		p.Calm = d.flag(n, "calm")
 	}

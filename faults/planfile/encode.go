@@ -47,6 +47,9 @@ func Encode(p faults.Plan) ([]byte, error) {
 	if p.MinChaos != 0 {
 		w.line("min_chaos: %v", p.MinChaos)
 	}
+	if p.MaxChaos != 0 {
+		w.line("max_chaos: %v", p.MaxChaos)
+	}
 	if p.Calm {
 		w.line("calm: true")
 	}

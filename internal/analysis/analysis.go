@@ -124,7 +124,7 @@ func (r *Result) search(s reduce.Subject, failed *run.Result, o Options) (shrink
 		s, failed = cause.Only(s, failed, o.Property, o.Cause)
 	}
 	small, err := o.AroundSearch(func(bounds reduce.Options) (*triage.Failure, error) {
-		return triage.Run(s, failed, triage.Options{Property: o.Property, Search: bounds})
+		return triage.Run(s, failed, triage.Options{Property: o.Property, Search: bounds, Minimize: true})
 	})
 	if err != nil {
 		return shrink.Found{}, err

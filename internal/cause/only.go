@@ -66,6 +66,13 @@ func Only(s reduce.Subject, failed *run.Result, property, name string) (reduce.S
 		}
 		return &out
 	}
+	nodes, whole := nodeNames(failed), s.Run
+	s.Run = func(plan faults.Plan, o run.Options) (*run.Result, error) {
+		if ask := o.Shortcuts.Minimize; ask != nil {
+			ask.Keeps = func(f any) bool { return Narrow(f.(*run.Finding), nodes) == name }
+		}
+		return whole(plan, o)
+	}
 	return edited(s, only), only(failed)
 }
 

@@ -119,4 +119,6 @@ type Shortcuts struct {
 
 	Uncached bool // the run does not even take the shortcut of all others, which is the cache of boots
 	Messages bool // nor does it trust nodes to leave the messages alone that they share
+
+	Minimize *Minimize // nil: the plan runs as it is
 }

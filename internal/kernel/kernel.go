@@ -51,6 +51,12 @@ type World[Node any] interface {
 
 	// Observe sets a sim.Observer of steps and sends, unless the run has one. It does not see every record.
 	Observe(observer any)
+
+	// Direct takes the run from the scheduler. With unasked, the world's Chooser need not be asked about messages.
+	Direct(unasked bool) Director
+
+	// TypeHash is the hash of one of the trace's names. Unlike the index, it is the same in all runs.
+	TypeHash(name int32) uint64
 }
 
 // A Monitor looks for mistakes in the code of nodes.

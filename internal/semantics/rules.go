@@ -494,4 +494,9 @@ const (
 	//  - before: ignore it
 	//  - since: follow [its rules](guest-reference.md#file-systems)
 	HandlerFileSystems Rule = 5
+
+	// LongLatencies: an override of a message's `latency` is within the fault model
+	//  - before: up to the longest `delay`
+	//  - since: also up to the longest `straggler`, or `hold` of a FIFO link
+	LongLatencies Rule = 5
 )

@@ -30,6 +30,9 @@ type State struct {
 	// BeforeFault, if set, is called just before each fault is injected.
 	BeforeFault func()
 
+	// Injected, if set, gets the faults.Entry of each fault of the plan, with its targets, just before its record.
+	Injected func(entry any)
+
 	// Order is what must start in turn before the clients. A world's build function sets it.
 	Order []Service
 

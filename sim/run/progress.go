@@ -57,6 +57,10 @@ func (t *attempt) core() bool {
 		Probe:   addProbe,
 		Partial: promise.Partial, Cuts: promise.Cuts, ProbeFirst: promise.ProbeFirst,
 	}, func() { // before the search for a lasso runs on
+		if t.how != nil { // a candidate needs no proof
+			t.world.Stop()
+			return
+		}
 		t.measure()
 		t.late = lateReplies(t.world, from)
 	})

@@ -13,7 +13,8 @@ import (
 func (t *attempt) recordSemantics(r *Result) {
 	mounts := r.Guests.Any() || t.settings.MountsHandlers
 	lateRest := t.setup.Rest != nil && t.setup.Rest.NoDeadline
-	if !t.rules.AreFirst() && (mounts || t.system.Audit != nil || lateRest) {
+	longLatency := t.overrides != nil && r.OutsideModel == nil && t.overrides.OutsideModel(t.model) != nil
+	if !t.rules.AreFirst() && (mounts || t.system.Audit != nil || lateRest || longLatency) {
 		r.Plan.Semantics = t.rules.Version()
 	}
 	if mounts {

@@ -71,6 +71,7 @@ func planChanges(x, y *side) (out []compare.Change) {
 		{What: "start", A: p.Start.String(), B: q.Start.String()},
 		{What: "settle", A: p.Settle.String(), B: q.Settle.String()},
 		{What: "min_chaos", A: p.MinChaos.String(), B: q.MinChaos.String()},
+		{What: "max_chaos", A: p.MaxChaos.String(), B: q.MaxChaos.String()},
 		{What: "calm", A: fmt.Sprint(p.Calm), B: fmt.Sprint(q.Calm)},
 		{What: "fewer operations", A: fmt.Sprint(p.Quotas), B: fmt.Sprint(q.Quotas)},
 		{What: "reseed", A: reseeded(p), B: reseeded(q)},

@@ -122,7 +122,7 @@ func simArrows() []Arrow {
 			"it has only tests"},
 		{"distsim/sim/explore", []string{"std", "distsim/sim"},
 			"which runs there are is a matter of decisions alone"},
-		{"distsim/sim/run/...", []string{"std", "distsim/internal/historypage", mistakes, display, semantics, "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/faults/...", "distsim/checker/...", input, guests, guestTrace, container, activity, waits, guestConns, guestWords, guestWiden, wallClock, spelling, reruns, startup, lazyRegexp, advice, evidence, names, nodeNames, misuse, child, hunt, schedule, cause, visualize, recovery, sites, matrix, lookahead},
+		{"distsim/sim/run/...", []string{"std", "distsim/internal/historypage", kernel, mistakes, display, semantics, "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/faults/...", "distsim/checker/...", input, guests, guestTrace, container, activity, waits, guestConns, guestWords, guestWiden, wallClock, spelling, reruns, startup, lazyRegexp, advice, evidence, names, nodeNames, misuse, child, hunt, schedule, cause, visualize, recovery, sites, matrix, lookahead},
 			"a plan means one run, for every caller and every protocol"},
 		{"distsim/sim/simtest/...", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/sim/transcript", "distsim/sim/simtest/...", "distsim/faults/...", "distsim/checker/...", "distsim/internal/...", input, porcupine, rapid},
 			"simtest drives any protocol, so it knows none"},
@@ -179,7 +179,7 @@ func internalArrows() []Arrow {
 			"the kernel imports it"},
 		{startup, []string{"std", semantics, advice, schedule},
 			"the kernel imports it"},
-		{kernel, []string{guests, startup},
+		{kernel, []string{"std", guests, startup},
 			"package sim imports it"},
 		{names, []string{"std"},
 			"the kernel imports it"},
@@ -256,7 +256,7 @@ func internalArrows() []Arrow {
 
 func faultsArrows() []Arrow {
 	return []Arrow{
-		{"distsim/faults/...", []string{"std", semantics, "distsim/sim", history, role, guests, guestTrace, container, startup, names, reruns, spelling, evidence, schedule, rounds, recovery, sites, matrix, "distsim/faults"},
+		{"distsim/faults/...", []string{"std", kernel, semantics, "distsim/sim", history, role, guests, guestTrace, container, startup, names, reruns, spelling, evidence, schedule, rounds, recovery, sites, matrix, "distsim/faults"},
 			"faults are values; they strike whatever runs"},
 		{"distsim/faults/planfile", []string{"std", semantics, "distsim/sim", history, "distsim/faults", guests, input, textFile, spelling, yaml},
 			"the codec is the only part of faults that sees YAML"},

@@ -1,0 +1,40 @@
+package faults
+
+import (
+	"slices"
+	"time"
+
+	"distsim/internal/kernel"
+	"distsim/sim"
+)
+
+// Inject adds a fault that begins now. It returns nil if the fault finds no target. It is not part of the API.
+func (in *Installed) Inject(f Fault) kernel.Heal {
+	w := in.stage.World
+	i, before := in.add(Entry{Fault: f, At: w.Now()}), len(in.force)
+	in.strike(i, Patience)
+	if !in.struck[i] {
+		return nil
+	}
+	begun := slices.Clone(in.force[min(before, len(in.force)):]) // none, if it is over at once
+	return func() {
+		in.entries[i].For = max(time.Duration(w.Now()-in.entries[i].At), 1)
+		for _, x := range begun {
+			in.end(x)
+		}
+	}
+}
+
+// Delays are those that the model allows on a network and a disk. It is not part of the API.
+func (m Model) Delays(net sim.NetConfig, disk sim.DiskConfig) kernel.Delays {
+	_, most := m.lengths()
+	message := m.longest(sim.Identity{Subject: sim.OfMessage, Purpose: sim.ForLatency})
+	if m.Allows("reorder") && !net.FIFO {
+		message += m.Window
+	}
+	if m.Allows(either[Kind](net.FIFO, "hold", "straggler")) {
+		message = max(message, most, m.Long)
+	}
+	sync := min(most, m.longest(sim.Identity{Subject: sim.OfSync, Purpose: sim.ForLatency}))
+	return kernel.Delays{Message: net.Latency.Max() + message, Sync: disk.Sync.Max() + sync}
+}

@@ -1,0 +1,43 @@
+package evidence
+
+import (
+	"strings"
+	"time"
+)
+
+// Minimize asks a run to minimize the schedule of its failing plan first, and to run the result in its place. It
+// travels with the options of a run, because only the process of the nodes can direct them.
+type Minimize struct {
+	Property  string
+	Budget    uint64                   // in trace records
+	Salt      uint64                   // selects the random choices of the search
+	Least     map[string]time.Duration // as in faults.Bounds
+	Finish    []uint32                 // the clients that may get no quota
+	AllOrNone bool                     // no client may get a quota other than 0
+
+	// These do not reach another process, and may be nil.
+	Stop  func() bool
+	Keeps func(finding any) bool // whether a *run.Finding has the cause that must be preserved
+}
+
+// Minimized is the answer to a Minimize.
+type Minimized struct {
+	Found     bool // false: the plan has run as it was
+	Converged bool // the search has ended before its budget did
+	Runs      int
+	Spent     uint64
+}
+
+// Kind tells the violations of one property apart: a history by its anomaly, and a panic or a failed check by the words
+// of its detail, without numbers.
+func (e *Evidence) Kind(property, detail string) string {
+	if property != "panic" && property != "check" {
+		return e.Anomaly
+	}
+	return strings.Map(func(r rune) rune {
+		if r >= '0' && r <= '9' {
+			return -1
+		}
+		return r
+	}, detail)
+}

@@ -1,0 +1,152 @@
+package minimize
+
+import (
+	"math"
+	"slices"
+	"time"
+
+	"distsim/faults"
+	"distsim/internal/evidence"
+	"distsim/sim"
+)
+
+// A judge says whether schedules and plans fail, and counts the work.
+type judge struct {
+	system System
+	ask    *evidence.Minimize
+	player
+	how   How
+	base  faults.Plan // the failing plan without its faults
+	start sim.Time    // of the fault phase
+	first Verdict
+
+	// whole says that the failure needs the phases after the schedule, which the ordinary scheduler runs.
+	whole bool
+
+	last  uint64 // the record with which the schedule has ended
+	spent uint64
+	runs  int
+}
+
+const (
+	unlimited = math.MaxInt32
+	runWork   = 100 // of building a world, in records
+)
+
+func (j *judge) count(v Verdict) Verdict {
+	j.runs++
+	j.spent += v.Work + runWork
+	return v
+}
+
+// fails plays a schedule. If it reports true, the player has the steps that have run, and their cost.
+func (j *judge) fails(list []step, m manner) bool {
+	j.list, j.manner, j.world = list, m, nil
+	j.how.EndsEarly, j.how.Unjudged = !j.whole, false
+	v := j.count(j.system(&j.base, &j.how))
+	if !v.Fails || j.world == nil {
+		return false
+	}
+	j.blamed = v.Ops
+	if v.Record > j.last && !v.Stalled && j.whole {
+		j.cost += recordCost * int(v.Record-j.last)
+	}
+	if !j.whole && m.tail > 0 { // a checker has not ended the run at the violation
+		if i := slices.IndexFunc(j.facts, func(f stepFacts) bool { return f.record > v.Record }); i > 0 {
+			m.exact, m.tail, m.novel = true, 0, false
+			return j.fails(j.kept()[:i], m)
+		}
+	}
+	if j.cost <= m.limit && !j.withinModel() {
+		j.debt += 2
+	}
+	return j.cost <= m.limit
+}
+
+// direct implements How.Direct.
+func (j *judge) direct(s Stage) (goOn bool) {
+	defer func() { // also after a panic of a node, which may be the failure
+		j.finish(goOn)
+		j.last = s.World.Trace().Len
+		j.endFaultPhase(s.Plan)
+		if j.compiler != nil {
+			j.endFaultPhase(&j.compiler.plan)
+		}
+	}()
+	j.play(s)
+	j.how.Unjudged = j.cost > j.limit && (j.whole || j.pos < len(j.list))
+	return j.whole && !j.over()
+}
+
+// endFaultPhase lets a plan's fault phase last until now. A check of the final state may rely on the rest of it.
+func (j *judge) endFaultPhase(p *faults.Plan) {
+	p.MinChaos = time.Duration(j.now() - j.start)
+	mayQuit := !j.allOrNone && !slices.ContainsFunc(j.nodes, func(n nodeLimits) bool { return n.id.IsClient() && !n.quotas })
+	if j.whole && !j.first.OfEnd && (mayQuit || j.ask.Property == faults.ProgressProperty) {
+		p.MaxChaos = p.MinChaos
+	}
+}
+
+// A candidate is a schedule that fails.
+type candidate struct {
+	steps      []step
+	cost, debt int
+	usual      bool // as in its manner
+}
+
+func (j *judge) candidate() candidate { return candidate{j.kept(), j.cost, j.debt, j.usual} }
+
+// replay is the manner in which a candidate without debts runs as it has.
+func (c *candidate) replay() manner {
+	return manner{exact: true, usual: c.usual, strictTo: unlimited, limit: unlimited}
+}
+
+// confirm compiles a candidate, and reports whether its plan fails under the ordinary scheduler.
+func (j *judge) confirm(c *candidate) (r result, ok bool) {
+	j.compiler = &compiler{player: &j.player, plan: j.base.Clone(), drawn: map[sim.Identity]int64{}}
+	ok = j.fails(c.steps, c.replay())
+	plan := j.compiler.plan
+	j.compiler = nil
+	if !ok {
+		return r, false
+	}
+	r, ok = j.measure(plan)
+	return r, ok && r.steps*stepCost <= c.cost+c.cost/4+3*stepCost // or else it fails in some other way
+}
+
+// A result is a plan that fails.
+type result struct {
+	plan  faults.Plan
+	steps int
+}
+
+// measure runs a plan under the ordinary scheduler.
+func (j *judge) measure(plan faults.Plan) (r result, fails bool) {
+	var c counter
+	v := j.count(j.system(&plan, &How{Observer: &c, Begin: func(Stage) { c = counter{} }}))
+	if v.Stalled {
+		v.Record = c.endOfFaults
+	}
+	steps, _ := slices.BinarySearch(c.steps, v.Record+1)
+	return result{plan, steps}, v.Fails
+}
+
+// A counter is an observer that lists the records of deliveries, timers, crashes and restarts.
+type counter struct {
+	steps       []uint64
+	endOfFaults uint64
+	healed      bool
+}
+
+func (c *counter) Record(seq uint64, r *sim.Core) {
+	if r.Kind == sim.KindDeliver || r.Kind == sim.KindTimer || r.Kind == sim.KindCrash || r.Kind == sim.KindBoot && r.Inc > 1 {
+		c.steps = append(c.steps, seq)
+	}
+	if c.healed = c.healed || r.Kind == sim.KindPhase; !c.healed {
+		c.endOfFaults = seq
+	}
+}
+
+func (*counter) BeginStep(uint64, sim.Node, sim.Message) bool { return true }
+func (*counter) Send(sim.NodeID, sim.Message, bool)           {}
+func (*counter) EndStep(bool)                                 {}

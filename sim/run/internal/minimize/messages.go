@@ -1,0 +1,156 @@
+package minimize
+
+import (
+	"distsim/internal/kernel"
+	"distsim/sim"
+)
+
+// A message is one that has left its sender.
+type message struct {
+	kernel.Event
+	sent     sim.Time
+	arrivals [2]sim.Time // of itself and its duplicate
+	missable sim.Time    // when it could have arrived without a step; 0: never
+	source   int32
+	after    int32 // the sender's latest step when it left
+	nth      int32
+	previous int32 // on its link
+	sibling  int32 // the one before it of its source
+	taken    int8
+	gone     bool // it has missed its receiver, or a later one has overtaken it on a FIFO link
+}
+
+func (m *message) inFlight() bool { return m.taken == 0 && !m.gone && m.From != m.To }
+
+func (p *player) post(e *kernel.Event, to *node, source int32) {
+	i, link := int32(len(p.messages)), &to.newest[place(sim.NodeID(e.From))]
+	m := message{Event: *e, sent: p.now(), source: source, previous: *link, sibling: p.facts[source].last}
+	m.after = p.node(sim.NodeID(e.From)).latest
+	for j := m.sibling; j != 0; j = p.messages[j].sibling {
+		if other := &p.messages[j]; other.To == e.To && other.Type == e.Type {
+			m.nth = other.nth + 1
+			break
+		}
+	}
+	p.messages = append(p.messages, m)
+	*link, p.facts[source].last = i, i
+	p.out[source].sent |= bit(e.Type, to.id)
+	if e.From == e.To {
+		to.own = append(to.own, i)
+	}
+}
+
+// open reports whether a message can be delivered now.
+func (p *player) open(i int32, again bool) bool {
+	m := &p.messages[i]
+	return (m.taken == 0 || again && p.duplicates && m.taken == 1 && m.From != m.To) && !m.gone && p.kernel.Accepts(&m.Event)
+}
+
+// newest is the latest open message of a link and a type, or 0. On a FIFO link it is the earliest.
+func (p *player) newest(n *node, from sim.NodeID, typ uint64) (found int32) {
+	const depth = 12
+	for i, seen := n.newest[place(from)], 0; i != 0 && seen < depth; i, seen = p.messages[i].previous, seen+1 {
+		if p.messages[i].Type != typ || !p.open(i, false) {
+			continue
+		}
+		if found = i; !p.fifo || p.wild {
+			break
+		}
+	}
+	return found
+}
+
+// match is the message for a delivery, or 0.
+func (p *player) match(n *node, s *step) (found int32) {
+	var other int32
+	if source := get(p.became, int(s.source)); source != none {
+		for i := p.facts[source].last; i != 0; i = p.messages[i].sibling {
+			switch m := &p.messages[i]; {
+			case m.To != uint32(n.id) || !p.open(i, s.again):
+			case m.Type != s.typ:
+				other = i
+			case m.nth == s.nth:
+				return i
+			default:
+				found = i
+			}
+		}
+	}
+	switch {
+	case found != 0 || p.exact || p.node(s.from) == nil:
+		return found
+	case p.wild && other != 0:
+		return other
+	}
+	if found = p.newest(n, s.from, s.typ); found == 0 && p.drive && s.from.IsClient() {
+		return p.request(n, s)
+	}
+	return found
+}
+
+// clearLink deals with the messages that precede one on a FIFO link. It reports whether the run goes on.
+func (p *player) clearLink(n *node, i int32) bool {
+	if !p.fifo {
+		return true
+	}
+	for j := p.messages[i].previous; j != 0 && p.messages[j].inFlight(); j = p.messages[j].previous {
+		if !p.miss(j) && !p.misses() {
+			p.offer(j)
+			p.flush(n)
+			break
+		}
+		p.messages[j].gone = true
+	}
+	return !p.over()
+}
+
+// noteMissable precedes the end of a fault. A message that the fault would stop now need never be delivered.
+func (p *player) noteMissable() {
+	for i := p.oldest; i < len(p.messages) && !p.loses; i++ {
+		if m := &p.messages[i]; m.inFlight() && m.missable == 0 && m.sent+p.message.least < p.now() && !p.kernel.Accepts(&m.Event) {
+			m.missable = p.now() - 1
+		}
+	}
+}
+
+// miss lets a message arrive without a step, and reports whether it can.
+func (p *player) miss(i int32) bool {
+	m := &p.messages[i]
+	if m.missable == 0 && !p.kernel.Accepts(&m.Event) {
+		m.missable = max(p.now(), m.sent+p.message.least)
+	}
+	m.gone = m.missable != 0
+	return m.gone
+}
+
+// deliverDue deals with a message that can neither be lost nor take any longer.
+func (p *player) deliverDue(i int32) {
+	m := &p.messages[i]
+	n := p.node(sim.NodeID(m.To))
+	next := p.upcoming(n)
+	listed := next != nil && next.kind == deliver && next.typ == m.Type && get(p.became, int(next.source)) == m.source
+	if p.miss(i) || (!listed || n.paused || next.at > p.now() && !p.hasty) && p.misses() {
+		return
+	}
+	for p.resume(n); n.due < p.now() && !p.over(); {
+		p.fireFirst(n)
+	}
+	if !p.over() && !p.miss(i) {
+		s := p.claim(n, deliver, sim.NodeID(m.From), m.Type)
+		p.deliver(n, &s, i, p.now())
+	}
+}
+
+// appendInFlight appends the messages that arrive after the schedule. Those that are overdue are lost, if they may be.
+func (p *player) appendInFlight(events []kernel.Event) []kernel.Event {
+	for i := 1; i < len(p.messages); i++ {
+		m := &p.messages[i]
+		if m.taken > 0 || m.gone || m.missable != 0 || p.loses && m.From != m.To && sim.Time(m.At) < p.now() {
+			continue
+		}
+		m.At = max(m.At, int64(p.now()))
+		m.missable = sim.Time(m.At)
+		events = append(events, m.Event)
+	}
+	return events
+}

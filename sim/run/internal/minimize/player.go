@@ -1,0 +1,384 @@
+package minimize
+
+import (
+	"slices"
+
+	"distsim/faults"
+	"distsim/internal/kernel"
+	"distsim/sim"
+	"distsim/sim/history"
+)
+
+// A manner says how the player reads a candidate.
+type manner struct {
+	exact  bool // a delivery whose message is gone is skipped; otherwise the newest of its link and type will do
+	wild   bool // or any that its source has sent on the link
+	drive  bool // a missing request comes from any client, or its client runs until it sends one
+	novel  bool // messages that a step did not send before are delivered
+	hasty  bool // the times of steps are ignored
+	usual  bool // no message or sync is faster than usual
+	redraw bool // draws that are not listed are random
+	quit   bool // clients quit once none of their messages is listed any more, and not where the list says so
+	tail   int  // healthy steps at the end
+
+	strictFrom, strictTo int // the stretch of the list in which all obligations are met
+
+	limit int // of the cost, at which the run ends
+}
+
+// A player runs schedules. It keeps its memory from one run to the next.
+type player struct {
+	*limits
+	manner
+	timing
+	random   random
+	compiler *compiler // nil: no plan is wanted
+
+	stage  Stage
+	world  *sim.World
+	kernel kernel.Director
+
+	list   []step
+	pos    int
+	used   []bool  // by position
+	next   []int32 // by position: that of the node's next step
+	became []int32 // by id in the list: the id in out
+
+	out        []step
+	facts      []stepFacts // by id in out
+	byRecord   []int32     // ids in out
+	cost, debt int
+	overtaken  []uint64       // the types of the timers that steps have overtaken
+	harm       map[uint64]int // what each adds to that debt; it outlasts a run
+	boots      int            // the first ones, with which out begins
+	blamed     []history.Op   // by the violation
+	firing     *kernel.Timer  // whose step begins
+
+	all      []node
+	byPlace  []*node
+	messages []message // the first is unused, so that 0 means none
+	oldest   int       // no message before it has a deadline any more
+	midStep  bool      // a node has crashed within a step
+	fixed    []kernel.Event
+	taken    []kernel.Event
+	event    kernel.Event // the fixed one that is being handled
+	injected []injection
+	stopped  int            // how many servers count as down
+	freed    sim.Time       // when that last fell below the limit; the model counts the instant at which a fault ends
+	entries  []faults.Entry // the faults that have ended
+
+	draws  []draw // memory for those of out
+	wanted []draw // of the running step
+	drawn  uint64 // a set of those that it has had
+}
+
+// stepFacts are what only the player needs to know about a step that has run.
+type stepFacts struct {
+	record     uint64
+	sentBefore uint64 // step.sent in the list
+	last       int32  // of its messages
+}
+
+type node struct {
+	nodeLimits
+	listed    int32    // the position of its next step
+	lastHeard int      // the position of the last delivery from it
+	latest    int32    // the id of its latest step
+	busyUntil sim.Time // when the syncs of that step ended
+	lastAt    sim.Time
+
+	timers []kernel.Timer
+	first  int // the timer that is due first
+	due    sim.Time
+	own    []int32 // messages to itself
+	newest []int32 // messages to it, by the sender's place
+	syncs  []pendingSync
+	freeAt sim.Time // when its latest sync ended
+
+	hold, awake bool // as in its latest step
+	defers      bool // its own messages wait
+	paused      bool
+	allowed     bool // the model allows that pause
+	crashed     bool
+	overdue     bool // the deadline of its pause or downtime has been missed
+	since       sim.Time
+	period      sim.Time     // of the timer that the pause delays
+	crash       faults.Entry // while it is crashed
+}
+
+type pendingSync struct {
+	kernel.Event
+	issued  sim.Time
+	overdue bool
+}
+
+func (p *player) now() sim.Time { return p.world.Now() }
+
+// node is nil for one that the world does not have.
+func (p *player) node(id sim.NodeID) *node {
+	if i := place(id); i < len(p.byPlace) {
+		return p.byPlace[i]
+	}
+	return nil
+}
+
+func (p *player) over() bool   { return p.cost > p.limit || p.kernel.Stopped() }
+func (p *player) strict() bool { return p.strictFrom <= p.pos && p.pos < p.strictTo }
+
+// play runs the list.
+func (p *player) play(s Stage) {
+	p.reset(s)
+	p.collect()
+	p.refreshAll()
+	for len(p.fixed) > 0 && sim.Time(p.fixed[0].At) <= p.now() && !p.over() {
+		p.handleFixed()
+	}
+	p.boots = len(p.out)
+	for fresh := 1; p.pos < len(p.list) && !p.over(); p.pos++ {
+		if !p.used[p.pos] {
+			p.run(&p.list[p.pos])
+			p.used[p.pos] = true
+		}
+		if p.novel {
+			fresh = p.deliverNovel(fresh)
+		}
+	}
+	p.runHealthy(p.tail)
+	p.flushAll()
+}
+
+func (p *player) reset(s Stage) {
+	p.stage, p.world = s, s.World
+	p.kernel = s.World.Internals().Direct(p.compiler == nil && s.Plan.Calm)
+	p.out, p.facts, p.byRecord, p.became, p.draws = p.out[:0], p.facts[:0], p.byRecord[:0], p.became[:0], p.draws[:0]
+	p.messages, p.fixed, p.injected = append(p.messages[:0], message{}), p.fixed[:0], p.injected[:0]
+	p.pos, p.cost, p.debt, p.stopped, p.oldest = 0, 0, 0, 0, 1
+	p.freed, p.entries, p.midStep = none, p.entries[:0], false
+	p.causes, p.deadlines, p.waits = p.causes[:0], p.deadlines[:0], p.waits[:0]
+	p.overtaken = p.overtaken[:0]
+	if p.all == nil {
+		p.all = make([]node, len(p.nodes))
+		p.byPlace = make([]*node, 2*len(p.nodes)+2)
+	}
+	for i, limits := range p.nodes {
+		n := &p.all[i]
+		*n = node{nodeLimits: limits, listed: none, lastHeard: none, latest: none, lastAt: p.now(),
+			timers: n.timers[:0], own: n.own[:0], syncs: n.syncs[:0], newest: zeros(n.newest, len(p.byPlace))}
+		p.byPlace[place(n.id)] = n
+	}
+	p.used, p.next = zeros(p.used, len(p.list)), zeros(p.next, len(p.list))
+	for i := len(p.list) - 1; i >= 0; i-- {
+		if n := p.node(p.list[i].node); n != nil {
+			p.next[i], n.listed = n.listed, int32(i)
+		}
+		if n := p.node(p.list[i].from); n != nil {
+			n.lastHeard = max(n.lastHeard, i)
+		}
+	}
+}
+
+// zeros returns n zero values in the memory of a slice.
+func zeros[T any](memory []T, n int) []T { return append(memory[:0], make([]T, n)...) }
+
+// set enters an id into a table whose other entries are none.
+func set(table []int32, at int, id int32) []int32 {
+	for len(table) <= at {
+		table = append(table, none)
+	}
+	table[at] = id
+	return table
+}
+
+func get(table []int32, at int) int32 {
+	if at < 0 || at >= len(table) {
+		return none
+	}
+	return table[at]
+}
+
+// upcoming is the next step that the list has for a node, or nil.
+func (p *player) upcoming(n *node) *step {
+	for n.listed != none && p.used[n.listed] {
+		n.listed = p.next[n.listed]
+	}
+	if n.listed == none {
+		return nil
+	}
+	return &p.list[n.listed]
+}
+
+// claim returns a step that must happen now. If the list has it soon, it is taken from there, with its draws.
+func (p *player) claim(n *node, k kind, from sim.NodeID, typ uint64) step {
+	const lookahead = 3
+	p.upcoming(n)
+	for i, seen := n.listed, 0; i != none && seen < lookahead; i = p.next[i] {
+		s := &p.list[i]
+		if p.used[i] {
+			continue
+		}
+		if s.kind == k && s.from == from && s.typ == typ {
+			p.used[i] = true
+			return *s
+		}
+		seen++
+	}
+	return step{kind: k, node: n.id, from: from, typ: typ, id: none, hold: n.hold && len(n.syncs) > 0, awake: n.awake}
+}
+
+// enter appends a step to out. Its record must be the next.
+func (p *player) enter(s *step, source int32, cost int) *step {
+	id, record := int32(len(p.out)), p.world.Trace().Len+1
+	p.byRecord = set(p.byRecord, int(record), id)
+	if s.id != none {
+		p.became = set(p.became, int(s.id), id)
+	}
+	p.wanted, p.drawn = s.draws, 0
+	p.cost += cost
+	p.out, p.facts = append(p.out, *s), append(p.facts, stepFacts{record: record, sentBefore: s.sent})
+	o := &p.out[id]
+	o.debt = int32(p.debt)
+	o.id, o.source, o.at, o.draws, o.sent = id, source, p.now(), nil, 0
+	return o
+}
+
+// begin is enter for a step of a node.
+func (p *player) begin(n *node, s *step, source int32, cost int) *step {
+	o := p.enter(s, source, cost)
+	o.node = n.id
+	p.noteStep(n, o)
+	if o.ahead = n.defers; o.ahead {
+		p.debt++
+	}
+	if p.quit {
+		o.quits = p.pos > n.lastHeard
+	}
+	if o.quits = o.quits && p.mayQuit(n); o.quits {
+		p.world.AskMost(n.id, p.kernel.Operation(uint32(n.id)))
+	}
+	n.latest, n.lastAt, n.hold, n.awake, n.defers = o.id, p.now(), o.hold, o.awake, false
+	if o.kind != crash && o.kind != syncEnd {
+		p.prepareCrash(n, s)
+	}
+	return o
+}
+
+// mayQuit reports whether a client may end after its latest operation.
+func (p *player) mayQuit(n *node) bool {
+	return n.quotas && (!p.allOrNone || p.kernel.Operation(uint32(n.id)) == 0)
+}
+
+// end takes note of what a step has left behind.
+func (p *player) end(n *node) {
+	p.collect()
+	p.refresh(n)
+	n.hold = n.hold && len(n.syncs) > 0
+	if p.out[n.latest].hold = n.hold; n.hold {
+		p.cost += holdCost
+	}
+}
+
+// collect sorts the events that the world has queued.
+func (p *player) collect() {
+	p.taken = p.kernel.Take(p.taken[:0])
+	for i := range p.taken {
+		e := &p.taken[i]
+		switch n, source := p.node(sim.NodeID(e.To)), get(p.byRecord, int(e.Step)); {
+		case e.Kind == kernel.Message && source != none && n != nil:
+			p.post(e, n, source)
+		case e.Kind == kernel.SyncEnd && len(p.out) > 0 && n != nil:
+			n.syncs = append(n.syncs, pendingSync{Event: *e, issued: p.now()})
+		default:
+			at := len(p.fixed)
+			for at > 0 && p.fixed[at-1].At > e.At {
+				at--
+			}
+			p.fixed = slices.Insert(p.fixed, at, *e)
+		}
+	}
+}
+
+// refresh reads a node's timers, and forgets what a crash has taken.
+func (p *player) refresh(n *node) {
+	n.timers, n.due = p.kernel.Timers(uint32(n.id), n.timers[:0]), sim.Never
+	for i := range n.timers {
+		t := &n.timers[i]
+		if due := sim.Time(t.Due); due < n.due || due == n.due && t.Step < n.timers[n.first].Step {
+			n.due, n.first = due, i
+		}
+	}
+	if p.world.Up(n.id) {
+		return
+	}
+	p.endPause(n)
+	p.compiler.unfinished(n, p.now())
+	n.own, n.syncs, n.freeAt = n.own[:0], n.syncs[:0], p.now()
+}
+
+func (p *player) refreshAll() {
+	for i := range p.all {
+		p.refresh(&p.all[i])
+	}
+}
+
+// Choose gives a step its own draws, within their declared ranges.
+func (p *player) Choose(id sim.Identity, o sim.Outcomes, drawn int64) int64 {
+	switch {
+	case p.world == nil || len(p.out) == 0:
+		return drawn
+	case !isDraw(&id, &o):
+		return p.undecided(id, drawn)
+	}
+	d := draw{name: id.Name, purpose: id.Purpose, value: drawn, hi: o.N - 1}
+	switch o.Kind {
+	case sim.Value:
+		d.lo, d.hi, d.duration = int64(o.Dist.Min()), int64(o.Dist.Max()), true
+	case sim.Chance:
+		d.lo, d.hi = int64(min(o.PPM/1_000_000, 1)), int64(min(o.PPM, 1))
+	}
+	p.decide(&d)
+	override := faults.Override{ID: id, Kind: o.Kind, Value: d.value}
+	switch {
+	case d.value == drawn:
+	case id.Purpose != sim.ForKept || id.Subject == sim.OfCrash && o.Kind == sim.Pick:
+		p.compiler.override(override)
+	case p.strict(): // no plan can override it
+		d.value = drawn
+	default:
+		p.debt++
+	}
+	s := &p.out[len(p.out)-1]
+	p.draws = append(p.draws, d)
+	s.draws = p.draws[len(p.draws)-len(s.draws)-1:]
+	return d.value
+}
+
+// decide gives a draw the value that the running step lists for it.
+func (p *player) decide(d *draw) {
+	for i := range p.wanted[:min(len(p.wanted), 64)] {
+		if w := &p.wanted[i]; p.drawn>>i&1 == 0 && w.name == d.name && w.purpose == d.purpose {
+			p.drawn |= 1 << i
+			d.value = min(max(w.value, d.lo), d.hi)
+			return
+		}
+	}
+	if p.redraw {
+		d.value = d.lo + p.random.below(d.hi-d.lo+1)
+	}
+}
+
+// undecided keeps the seed from losing or duplicating a message, since that is up to the schedule.
+func (p *player) undecided(id sim.Identity, drawn int64) int64 {
+	if p.compiler != nil {
+		p.compiler.drawn[id] = drawn
+	}
+	if id.Purpose == sim.ForLoss || id.Purpose == sim.ForDuplicate {
+		return 0
+	}
+	return drawn
+}
+
+// kept is a copy of the steps that have run.
+func (p *player) kept() []step {
+	p.draws = make([]draw, 0, len(p.draws)+8)
+	return slices.Clone(p.out)
+}

@@ -1,0 +1,30 @@
+package minimize
+
+import "math/bits"
+
+// random is a SplitMix64 generator.
+type random uint64
+
+func (r *random) below(n int64) int64 {
+	*r += 0x9e3779b97f4a7c15
+	x := uint64(*r)
+	x = (x ^ x>>30) * 0xbf58476d1ce4e5b9
+	x = (x ^ x>>27) * 0x94d049bb133111eb
+	v, _ := bits.Mul64(x^x>>31, uint64(n))
+	return int64(v)
+}
+
+func (r *random) intn(n int) int { return int(r.below(int64(n))) }
+
+func (r *random) oneIn(n int) bool { return r.intn(n) == 0 }
+
+// size is in 1 … n, and has each number of bits equally often.
+func (r *random) size(n int) int {
+	least := 1 << r.intn(bits.Len(uint(n)))
+	return least + r.intn(min(least, n-least+1))
+}
+
+// exponential is about exponentially distributed, and below the median half of the time.
+func (r *random) exponential(median int) int {
+	return median*bits.TrailingZeros64(uint64(r.below(1<<20))|1<<20) + r.intn(median)
+}

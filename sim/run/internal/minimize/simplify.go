@@ -1,0 +1,125 @@
+package minimize
+
+import (
+	"slices"
+
+	"distsim/faults"
+)
+
+// simplify removes from a recorded schedule what hardly ever matters: most injected faults, and the exact
+// times at which syncs end and timers fire.
+func (s *search) simplify() {
+	s.try(s.causalPast(), manner{exact: true}, 0)
+	for _, edit := range []func([]step) bool{dropFaults, endIdleSyncs, ownMessagesFirst, endSyncs, fireOnTime} {
+		s.bisect(edit, 0, len(s.current.steps), 4)
+	}
+}
+
+// bisect applies an edit to a stretch, or else to its halves. The edit reports whether it has changed anything.
+func (s *search) bisect(edit func([]step) bool, from, to, depth int) {
+	list := s.copy()
+	to = min(to, len(list))
+	if from >= to || s.exhausted() || !edit(list[from:to]) || s.try(list, manner{exact: true}, s.current.cost/10) || depth == 0 {
+		return
+	}
+	s.bisect(edit, (from+to)/2, to, depth-1)
+	s.bisect(edit, from, (from+to)/2, depth-1)
+}
+
+// causalPast returns the steps that the last one depends on.
+func (s *search) causalPast() []step {
+	list := s.copy()
+	needed, active := make([]bool, len(list)+1), make([]bool, len(s.byPlace))
+	for i, x := range slices.Backward(list) {
+		if needed[i+1] || i == len(list)-1 || active[place(x.node)] || x.kind >= boot {
+			needed[i+1], needed[x.source+1], active[place(x.node)] = true, true, true
+		}
+	}
+	return slices.DeleteFunc(list, func(x step) bool { return !needed[x.id+1] })
+}
+
+// skipped is a step that cannot happen.
+var skipped = step{id: none, source: none}
+
+func dropFaults(list []step) (changed bool) {
+	for i := range list {
+		if list[i].kind == inject {
+			list[i], changed = skipped, true
+		}
+	}
+	return changed
+}
+
+// endIdleSyncs lets those syncs end at once during which their node does nothing.
+func endIdleSyncs(list []step) (changed bool) {
+	var ends []int32 // by place: 1 if the node's next steps end all its syncs
+	for i := len(list) - 1; i >= 0; i-- {
+		x := &list[i]
+		if x.hold && get(ends, place(x.node)) == 1 {
+			x.hold, changed = false, true
+		}
+		ends = set(ends, place(x.node), none)
+		if x.kind == syncEnd && !x.hold {
+			ends[place(x.node)] = 1
+		}
+	}
+	return changed
+}
+
+func ownMessagesFirst(list []step) bool { return unset(list, func(x *step) *bool { return &x.ahead }) }
+func endSyncs(list []step) bool         { return unset(list, func(x *step) *bool { return &x.hold }) }
+func fireOnTime(list []step) bool       { return unset(list, func(x *step) *bool { return &x.late }) }
+
+func unset(list []step, flag func(*step) *bool) (changed bool) {
+	for i := range list {
+		f := flag(&list[i])
+		changed = changed || *f
+		*f = false
+	}
+	return changed
+}
+
+// polish gives the best schedule the usual latencies, and removes from its plan what makes it no shorter.
+func (s *search) polish() {
+	if s.settle(); s.best.steps == nil {
+		return
+	}
+	s.until = s.spent + s.ask.Budget/20
+	for _, m := range []manner{{usual: true, hasty: true}, {usual: true}} {
+		m.exact, m.strictTo, m.limit = true, unlimited, s.best.cost
+		if s.exhausted() || !s.fails(s.best.steps, m) || s.debt > 0 {
+			continue
+		}
+		c := s.candidate()
+		if r, ok := s.confirm(&c); ok && r.steps <= s.result.steps {
+			s.result = r
+			break
+		}
+	}
+	prune(s, func(p *faults.Plan) *[]faults.Entry { return &p.Faults })
+	prune(s, func(p *faults.Plan) *[]faults.Override { return &p.Overrides })
+	if s.result.plan.Workload != nil {
+		prune(s, func(p *faults.Plan) *[]faults.Call { return &p.Workload.Calls })
+	}
+	s.better(s.result.plan)
+}
+
+// prune removes the elements of one of the result's lists that its failure does not need, the last ones first.
+func prune[T any](s *search, list func(*faults.Plan) *[]T) {
+	end := len(*list(&s.result.plan))
+	for size := end; end > 0 && !s.exhausted(); {
+		size = min(size, end)
+		plan := s.result.plan.Clone()
+		*list(&plan) = slices.Delete(*list(&plan), end-size, end)
+		switch r, ok := s.measure(plan); {
+		case ok && r.steps <= s.result.steps:
+			s.result = r
+			end -= size
+			size *= 2
+		case size == 1:
+			end--
+		default:
+			size = 1
+		}
+	}
+}
