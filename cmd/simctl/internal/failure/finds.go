@@ -138,6 +138,7 @@ func (f *Finds) write(x *scenarios.Failure) (file string, err error) {
 // Process is [Process] for a find and a run of its plan. It shrinks only one that has a file, and saves the result beside that.
 func (f *Finds) Process(ctx context.Context, x *scenarios.Failure, failed *scenarios.Run, o Options) (r *Report, err error) {
 	o.Property, o.HTML, o.Explain, o.Rank = x.Property, f.HTML, f.HTML != "", true
+	o.TextOnly = true
 	var unwritable error
 	if o.Shrink && x.Artifact != "" {
 		o.Out, unwritable = files.OpenIn(f.Dir, filepath.Base(shrunkFile(x.Artifact)))
