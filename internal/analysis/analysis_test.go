@@ -62,7 +62,7 @@ func TestWhatAnInterruptLeaves(t *testing.T) {
 	}
 }
 
-func TestAnInterruptedSearchIsFollowedByOneRun(t *testing.T) {
+func TestAnInterruptedSearchIsFollowedOnlyByTheRunsToPrint(t *testing.T) {
 	s, _ := scenarios.Find(scenarios.All(), "even-cluster")
 	failed, err := s.Run(faults.Plan{Version: faults.Version, Seed: 1}, scenarios.Options{})
 	if err != nil {
@@ -86,7 +86,7 @@ func TestAnInterruptedSearchIsFollowedByOneRun(t *testing.T) {
 		},
 		AroundRanking: func(_ *triage.Failure, rank analysis.Rank) *causes.Unusual { return rank() },
 	})
-	if err != nil || runs != 1 {
-		t.Errorf("got %v and %d runs, want only the one with the records to print", err, runs)
+	if err != nil || runs != 2 {
+		t.Errorf("got %v and %d runs, want only those for the records and the fields", err, runs)
 	}
 }

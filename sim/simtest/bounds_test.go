@@ -86,7 +86,7 @@ func init() {
 func TestShrunkPlanPassesAfterTheFix(t *testing.T) {
 	for name, cfg := range downtimes() {
 		m := newModule(t)
-		m.fails(t, "impatient, "+name, "SIM_SHRINK=100ms", "Shrunk counterexample (1 fault", "n1 crashes (for 300ms)")
+		m.fails(t, "impatient, "+name, "SIM_SHRINK=100ms", "Shrunk counterexample (", " steps, 1 fault", "n1 crashes (for 300ms)")
 		plans := m.plans(t)
 		m.passes(t, "patient, "+name, "SIM_SHRINK=100ms", "-small.yaml passes now")
 

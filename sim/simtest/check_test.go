@@ -22,7 +22,7 @@ func TestCheckLeavesTheSmallestPlan(t *testing.T) {
 		"--- FAIL: TestInChild/plans ", "[rapid] failed after ", "[rapid] draw plan: seed ",
 		"child_test.go:", ": linearizable violated at ", " although c1#1 write(1) was acknowledged before",
 		"  n1 crashes (for ", "trace hash ",
-		"Shrunk counterexample (1 fault, ",
+		"Shrunk counterexample (", " steps, 1 fault, ",
 		"SIM_PLAN=testdata/sim/TestInChild/seed-",
 		"replay:   SIM_PLAN=testdata/sim/TestInChild/seed-",
 	)

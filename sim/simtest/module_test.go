@@ -28,7 +28,7 @@ func TestSweepFromAnotherModule(t *testing.T) {
 	if ok {
 		t.Fatal("nothing was found")
 	}
-	contains(t, found, "register_test.go:", " (linearizable)\n", "Shrunk counterexample (2 faults, ", "The run passes without any one of these faults",
+	contains(t, found, "register_test.go:", " (linearizable)\n", "Shrunk counterexample (", " steps, ", "The run passes without the ",
 		"original: seed-22.yaml and seed-22.html in the same directory")
 	_, replay, _ := strings.Cut(found, "replay: ")
 	replay, _, _ = strings.Cut(replay, "\n")

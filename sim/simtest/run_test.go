@@ -23,8 +23,8 @@ func TestFailureLeavesAPlanThatReplaysIt(t *testing.T) {
 	first := m.fails(t, "forgetful", "",
 		"--- FAIL: TestInChild/seed-1 ",
 		"child_test.go:", " (linearizable)\n", " read() returned 0 although c1#1 write(1) was acknowledged before",
-		"Shrunk counterexample (1 fault, 2 operations):\n", " c1 write(1) = ok", "  0.005s  n1 crashes",
-		"The run passes without the crash at 0.005s.\n",
+		"Shrunk counterexample (", " steps, 1 fault, 2 operations):\n", " c1#1 write(1) = ok", "s  n1 crashes",
+		"The run passes without the crash in step ",
 		"replay:   SIM_PLAN=testdata/sim/TestInChild/seed-1-small.yaml go test -C store -run '^TestInChild$'\n",
 		"report:   testdata/sim/TestInChild/seed-1-small.html\n",
 		"history:  go run distsim/cmd/simctl export --format porcupine -o history.html store/testdata/sim/TestInChild/seed-1-small.yaml\n",
@@ -38,14 +38,14 @@ func TestFailureLeavesAPlanThatReplaysIt(t *testing.T) {
 		t.Fatalf("plans: got %q, want that of seed 1 and a small one", got)
 	}
 
-	again := m.fails(t, "forgetful", "", "Counterexample (seed 1, 1 fault, 2 operations):", "exact replay (trace hash matches)")
+	again := m.fails(t, "forgetful", "", "Counterexample (seed 1, ", " steps, 1 fault, 2 operations):", "exact replay (trace hash matches)")
 	if got := subtests(again); got != "seed-1-small.yaml" {
 		t.Errorf("next time it ran %q, want the small plan alone", got)
 	}
 
 	for _, file := range []string{"testdata/sim/TestInChild/seed-1.yaml", "store/testdata/sim/TestInChild/seed-1.yaml"} {
 		replay := m.fails(t, "forgetful", "SIM_PLAN="+file, "linearizable violated", "exact replay",
-			"transcript from ", "fault: crash: {target: any, was: n1} for 5ms")
+			"Counterexample (", "transcript from ", "fault: crash: {target: any, was: n1} for 5ms")
 		if got := subtests(replay); got != "replay" {
 			t.Errorf("with SIM_PLAN it ran %q, want the replay alone", got)
 		}

@@ -72,7 +72,7 @@ func TestReportSeparatesShrunkAndOriginalRun(t *testing.T) {
 	head, rest, _ := strings.Cut(out, "Shrunk counterexample (")
 	shrunk, original, _ := strings.Cut(rest, "original: ")
 	original, _, _ = strings.Cut(original, "FAIL (see above)")
-	contains(t, shrunk, "n1 crashes (for 5ms)", "seed-1-small.yaml")
+	contains(t, shrunk, "n1 crashes (for ", "seed-1-small.yaml")
 	contains(t, original, "trace hash ", "seed-1.yaml")
 	if strings.Contains(head, "violated at") || strings.Contains(shrunk, "trace hash") || strings.Contains(original, "-small") {
 		t.Errorf("the two runs are mixed:\n%s", out)
@@ -82,21 +82,21 @@ func TestReportSeparatesShrunkAndOriginalRun(t *testing.T) {
 func TestFailingSavedPlanIsShrunkAndExplained(t *testing.T) {
 	m := newModule(t)
 	m.fails(t, "forgetful", "")
-	const explanation = "n1 crashes (for 5ms)\n"
+	const explanation = "n1 restarts (changes are from before it stopped): value 1→0"
 	if out := m.fails(t, "forgetful", "", explanation); strings.Contains(out, "Shrunk counterexample") || strings.Contains(out, "trace records up to") {
 		t.Errorf("a small plan should be explained, and not shrunk again:\n%s", out)
 	}
 	if err := os.Remove(filepath.Join(m.dir, "testdata/sim/TestInChild/seed-1-small.yaml")); err != nil {
 		t.Fatal(err)
 	}
-	m.fails(t, "forgetful", "", "--- FAIL: TestInChild/seed-1.yaml", "Shrunk counterexample (1 fault, 2 operations", explanation)
+	m.fails(t, "forgetful", "", "--- FAIL: TestInChild/seed-1.yaml", "Shrunk counterexample (", " steps, 1 fault, 2 operations", explanation)
 	if got := strings.Join(m.plans(t), " "); got != "seed-1-small.yaml seed-1.yaml" {
 		t.Errorf("plans: got %q, want the saved one and its small one", got)
 	}
 }
 
 func TestFailureNamesAMissingSyncDir(t *testing.T) {
-	newModule(t).fails(t, "nameless", "", `n1 restarts (the crash erased the new file "value": no env.SyncDir followed)`)
+	newModule(t).fails(t, "nameless", "", `the crash erased the new file "value": no env.SyncDir followed`)
 }
 
 // The longest explanation has a set-up, eight steps, a warning, and a violation of many lines.

@@ -157,6 +157,9 @@ func (x *index) crash(r *sim.Record, row Row) Row {
 	for _, f := range x.faults {
 		if f.Kind == "crash" && x.trace.At(f.Struck.Fault).At == r.At && slices.Contains(f.Nodes, r.Node) {
 			row.Fault = f.Struck.Fault
+			if end := x.trace.At(f.Ended); end != nil {
+				row.Notes = append(row.Notes, "for "+span(end.At-r.At))
+			}
 		}
 	}
 	for _, e := range x.trace.Erased {

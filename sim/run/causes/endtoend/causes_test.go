@@ -71,6 +71,25 @@ func TestSplitBrain(t *testing.T) {
 	}
 }
 
+func TestEveryStepNeedsOnlyTheRerunsOfItsFaults(t *testing.T) {
+	full := explained(t, splitBrain, "one-primary", nil)
+	s, _ := scenarios.Find(scenarios.All(), "split-brain")
+	r, err := s.Subject().Run(full.Plan, run.Options{Records: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+	quick, err := causes.Explain(s.Subject(), r, "one-primary", causes.Options{TextOnly: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+	var got, want strings.Builder
+	_, _ = quick.WriteText(&got, 0), full.WriteText(&want, 0) // a Builder cannot fail
+	if quick.Runs != 1 || got.String() != want.String() {
+		t.Errorf("got %d reruns and\n%s\nwant one and\n%s", quick.Runs, &got, &want)
+	}
+	wantAll(t, got.String(), "Shrunk counterexample (25 steps, 1 fault):", "peers[0].alive true→false", "The run passes without the partition at 0.000s.")
+}
+
 func TestFaultThatDoesNotMatterIsLeftOut(t *testing.T) {
 	why := explained(t, splitBrain, "one-primary", func(p *faults.Plan) {
 		p.Faults = append(p.Faults, faults.Entry{Fault: faults.Duplicate{PPM: 500_000, Scope: faults.Scope{Target: faults.On(sim.Server(1))}}, At: 1000, For: 10 * time.Millisecond})
@@ -113,7 +132,7 @@ func TestStepsThatCannotBeTestedAreTold(t *testing.T) {
 	}
 }
 
-// An explanation has at most 15 lines, however large its run is, besides those of a cycle.
+// The table of the main events has at most 15 lines, however large its run is, besides those of a cycle.
 func TestSweepLineLimit(t *testing.T) {
 	sweep.Only(t)
 	for _, s := range scenarios.All() {
@@ -176,6 +195,7 @@ func TestText(t *testing.T) {
 	for range 2 {
 		var b bytes.Buffer
 		why := explained(t, staleRead, "linearizable", nil)
+		why.Account.Rows = nil // as for a long run
 		if err := why.WriteText(&b, 100); err != nil {
 			t.Fatal(err)
 		}

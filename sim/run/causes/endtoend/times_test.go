@@ -71,10 +71,13 @@ func afterTick(t *testing.T, odds int) *causes.Explanation {
 	return nil
 }
 
+// textOf is the table of the main events, which lessons and long runs show.
 func textOf(t *testing.T, why *causes.Explanation) string {
 	t.Helper()
+	selection := *why
+	selection.Account = nil
 	var text strings.Builder
-	if err := why.WriteText(&text, 0); err != nil {
+	if err := selection.WriteText(&text, 0); err != nil {
 		t.Fatal(err)
 	}
 	return text.String()

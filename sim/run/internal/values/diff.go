@@ -48,9 +48,9 @@ func equal(a, b *value) bool {
 
 func readsBetterWhole(a, b *value) bool {
 	switch {
-	case a.text == b.text:
+	case a.text == b.text, a.shape == record && a.own != b.own && !a.zero && !b.zero:
 		return false
-	case a.own:
+	case a.own && b.own:
 		return !slices.ContainsFunc(b.parts, func(p *value) bool { return p.shape != scalar })
 	case a.zero || b.zero:
 		return a.shape != list || len(a.parts) != len(b.parts)

@@ -5,6 +5,7 @@ package values
 
 import (
 	"cmp"
+	"fmt"
 	"reflect"
 	"slices"
 	"strings"
@@ -191,16 +192,21 @@ func flatten(path string, v *value) (out []Change) {
 	return out
 }
 
-// payload prints a message without its type. One that describes itself is taken at its word.
+// payload prints a message without its type. If it describes itself, the fields that this omits follow.
 func payload(m sim.Message) string {
-	switch m.(type) {
-	case sim.Summarizer, interface{ String() string }:
-		return Shorten(sim.Summary(m), newRoom)
-	}
-	v := newCopier().twice(reflect.ValueOf(m))
-	if v == nil {
-		return ""
-	}
+	v := cmp.Or(newCopier().twice(reflect.ValueOf(m)), &value{})
 	v.name = wholeMessage
-	return v.brief(newRoom)
+	switch m.(type) {
+	case sim.Summarizer, fmt.Stringer:
+	default:
+		return v.brief(newRoom)
+	}
+	summary := sim.Summary(m)
+	text := Shorten(summary, newRoom)
+	v.parts = slices.DeleteFunc(v.parts, func(p *value) bool { return !p.omittedBy(summary) })
+	if v.shape != record || len(v.parts) == 0 || isVocabulary(reflect.TypeOf(m)) {
+		return text
+	}
+	v.describe(func(*value) bool { return true })
+	return "{" + text + "; " + v.brief(newRoom)[1:]
 }

@@ -91,9 +91,27 @@ func (c *copier) copy(v reflect.Value, depth int) *value {
 	}
 	out := c.content(v, depth)
 	if s, ok := v.Interface().(fmt.Stringer); ok && out != nil && out.text != "nil" && depth > 0 {
-		out.text, out.own = cmp.Or(fmt.Sprint(s), `""`), true
+		if text := fmt.Sprint(s); out.shape != record || isVocabulary(v.Type()) || !out.omittedBy(text) {
+			out.text, out.own = cmp.Or(text, `""`), true
+		}
 	}
 	return out
+}
+
+// isVocabulary reports whether a type is an operation or a result of the checkers, whose text is complete.
+func isVocabulary(t reflect.Type) bool {
+	return strings.HasPrefix(t.PkgPath(), "distsim/sim/history") || strings.HasPrefix(t.PkgPath(), "distsim/checker")
+}
+
+// omittedBy reports whether a value has a number or a string that a description lacks.
+func (v *value) omittedBy(description string) bool {
+	switch {
+	case v.zero || strings.Contains(description, strings.Trim(v.text, `"`)):
+		return false
+	case v.shape == scalar:
+		return strings.ContainsAny(v.text, `0123456789"`)
+	}
+	return slices.ContainsFunc(v.parts, func(p *value) bool { return p.omittedBy(description) })
 }
 
 func (c *copier) content(v reflect.Value, depth int) *value {

@@ -65,7 +65,7 @@ func TestAChangeIsTheSmallestPartThatDiffers(t *testing.T) {
 		{func(s *state) { delete(s.peers, n2) }, []Change{{"peers[n2]", "{term:2}", ""}}},
 		{func(s *state) { *s.acks.Of(n2) = 4 }, []Change{{"acks", "{}", "{n2:4}"}}},
 		{func(s *state) { s.ring[1].hits++ }, []Change{{"ring[1].hits", "0", "1"}}},
-		{func(s *state) { s.terse.hidden++ }, []Change{{"terse.hidden", "0", "1"}}},
+		{func(s *state) { s.terse.hidden++ }, []Change{{"terse", "0", "{hidden:1}"}}},
 		{func(s *state) { s.text = s.text[:100] + "y" + s.text[101:] }, []Change{{"text", "…xxxxxxxxxxxxxxxxxxxxxxxxx…", "…xxxxxxxxxxxxyxxxxxxxxxxxx…"}}},
 		{func(s *state) { s.data = []byte{0, 1} }, []Change{{"data", `""`, "[0 1]"}}},
 	} {
@@ -85,6 +85,14 @@ func TestALongMessageKeepsAllItsFields(t *testing.T) {
 	}{Entries: newState().log})
 	if !strings.HasPrefix(got, "{Entries:[{term:1} …") || !strings.HasSuffix(got, "{term:100}] Commit:0}") || len(got) > 400 {
 		t.Errorf("got %s", got)
+	}
+}
+
+func TestAMessageShowsWhatItsDescriptionOmits(t *testing.T) {
+	for m, want := range map[terse]string{{shown: 3}: "3", {shown: 3, hidden: 7}: "{3; hidden:7}"} {
+		if got := payload(m); got != want {
+			t.Errorf("got %s, want %s", got, want)
+		}
 	}
 }
 
