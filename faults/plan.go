@@ -164,6 +164,10 @@ type Expect struct {
 	// with forward slashes; "": none is known.
 	Original string
 
+	// Unpinned has the failure of a minimized plan without its pinned schedule, which few changes of the code leave intact.
+	// Near and Futures then count its variations. It has no Expect, and a file gives it this plan's scenario. nil: there is none.
+	Unpinned *Plan `json:",omitempty"`
+
 	// Files are the libraries, mounted files and images that guests have read: a digest for each path. They
 	// complete Build, which is the same for all seeds.
 	Files map[string]string
@@ -214,6 +218,9 @@ func (p Plan) Clone() Plan {
 		expect := *p.Expect
 		expect.Properties, expect.Files = slices.Clone(expect.Properties), maps.Clone(expect.Files)
 		expect.Causes = slices.Clone(expect.Causes)
+		if expect.Unpinned != nil {
+			expect.Unpinned = new(expect.Unpinned.Clone())
+		}
 		p.Expect = &expect
 	}
 	return p
@@ -348,6 +355,14 @@ func (e *Expect) Check() error {
 		if hash != "" && (len(hash) != 16 || strings.Trim(hash, "0123456789abcdef") != "") {
 			return fmt.Errorf("expect: hash is %q, want 16 hex digits in lower case", hash)
 		}
+	}
+	if e.Unpinned == nil {
+		return nil
+	}
+	unpinned := *e.Unpinned
+	unpinned.Scenario = "any"
+	if err := unpinned.Check(); err != nil {
+		return fmt.Errorf("unpinned: %v", err)
 	}
 	return nil
 }

@@ -72,6 +72,19 @@ func (d *decoder) plan(root *node, asks func(string) ops.Vocabulary) faults.Plan
 		p.Scenario, _ = d.text(n, "scenario")
 	}
 	d.own = asks(p.Scenario) // before any node is read, as the scenario may change their names
+	d.run(f, &p)
+	if n := f.take("expect"); n != nil {
+		p.Expect = d.expect(n, fingerprint(root))
+	}
+	if n := f.take("unpinned"); n != nil && p.Expect != nil { // users delete expect to edit a plan
+		p.Expect.Unpinned = d.unpinned(n, p.Scenario)
+	}
+	f.done()
+	return p
+}
+
+// run reads the keys that decide the run of a scenario.
+func (d *decoder) run(f *fields, p *faults.Plan) {
 	if n := f.take("params"); n != nil {
 		p.Params = d.params(n)
 	}
@@ -115,10 +128,16 @@ func (d *decoder) plan(root *node, asks func(string) ops.Vocabulary) faults.Plan
 	if n := f.take("reseed"); n != nil {
 		p.Reseed = d.reseed(n)
 	}
-	if n := f.take("expect"); n != nil {
-		p.Expect = d.expect(n, fingerprint(root))
-	}
+}
+
+func (d *decoder) unpinned(n *node, scenario string) *faults.Plan {
+	p := &faults.Plan{Version: faults.Version, Scenario: scenario}
+	f := d.mapping(n, "unpinned")
+	d.run(f, p)
 	f.done()
+	if err := p.Check(); err != nil && len(d.errs) == 0 {
+		d.fail(n.reach(faults.PathOf("", err)...), "%v", err)
+	}
 	return p
 }
 

@@ -12,7 +12,7 @@ import (
 func fingerprint(root *node) string {
 	h := fnv.New64a()
 	for _, p := range root.pairs {
-		if p.key.text != "expect" {
+		if p.key.text != "expect" && p.key.text != "unpinned" {
 			p.key.spell(h)
 			p.value.spell(h)
 		}

@@ -25,6 +25,19 @@ func Encode(p faults.Plan) ([]byte, error) {
 	w := writer{comments: p.Comments}
 	w.line("version: %d", p.Version)
 	w.line("scenario: %s", w.quote(p.Scenario))
+	w.run(p)
+	if p.Expect != nil {
+		w.line("expect: {%s}", w.expect(p.Expect))
+		w.unpinned(p.Expect.Unpinned)
+	}
+	if w.garbled {
+		return nil, fmt.Errorf("this plan cannot be written: a string in it is not UTF-8")
+	}
+	return []byte(w.String()), nil
+}
+
+// run writes the keys that decide the run of a scenario.
+func (w *writer) run(p faults.Plan) {
 	if len(p.Params) > 0 {
 		w.line("params: {%s}", w.params(p.Params))
 	}
@@ -60,13 +73,19 @@ func Encode(p faults.Plan) ([]byte, error) {
 		w.quote(r.After.Name)
 		w.line("reseed: {after: {%s}, salt: %d}", identityText(r.After), r.Salt)
 	}
-	if p.Expect != nil {
-		w.line("expect: {%s}", w.expect(p.Expect))
+}
+
+func (w *writer) unpinned(p *faults.Plan) {
+	if p == nil {
+		return
 	}
-	if w.garbled {
-		return nil, fmt.Errorf("this plan cannot be written: a string in it is not UTF-8")
+	var inner writer
+	inner.run(*p)
+	w.garbled = w.garbled || inner.garbled
+	w.line("unpinned: # another run with this failure, for regression tests and simctl fixed")
+	for line := range strings.Lines(inner.String()) {
+		w.WriteString("  " + line)
 	}
-	return []byte(w.String()), nil
 }
 
 // writer builds the text line by line.

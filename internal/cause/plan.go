@@ -76,3 +76,18 @@ func Differences(r *run.Result, e *faults.Expect) (list []run.Difference, hashCo
 }
 
 func sorted(names []string) string { return strings.Join(slices.Sorted(slices.Values(names)), " and ") }
+
+// Unpinned is the plan in Expect.Unpinned, with the expectations that apply to it. If there is none, it is the plan itself.
+func Unpinned(plan faults.Plan) (_ faults.Plan, exists bool) {
+	e := plan.Expect
+	if e == nil || e.Unpinned == nil {
+		return plan, false
+	}
+	p := *e.Unpinned
+	p.Scenario = plan.Scenario
+	p.Expect = &faults.Expect{Verdict: e.Verdict, Properties: e.Properties, Near: e.Near, Futures: e.Futures}
+	if p.Rules().Has(semantics.RecordedCauses) {
+		p.Expect.Causes = e.Causes
+	}
+	return p, true
+}

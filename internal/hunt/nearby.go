@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"distsim/faults"
+	"distsim/faults/near"
 	"distsim/internal/cause"
 	"distsim/internal/guests/widen"
 	"distsim/sim/run"
@@ -13,8 +14,9 @@ import (
 // nearbySeeds is how many seeds a saved plan gets in each of its variations.
 const nearbySeeds = 8
 
-// Nearby follows a plan with guests that has recorded a failure, and now passes. That may be luck: another interpreter or
+// Nearby follows a plan with guests, or a minimized one, that has recorded a failure, and now passes. That may be luck: another interpreter or
 // compiler changes the order of threads, and an edit within a function moves the lines that the plan stalls.
+// A pinned schedule needs only another timeout.
 type Nearby struct {
 	Saved    faults.Plan
 	Passed   *run.Result // its run
@@ -33,11 +35,19 @@ type Variant struct {
 // try returns nil for a plan that cannot run.
 func (n Nearby) Find(try func(faults.Plan) *run.Result) *Variant {
 	want := n.Saved.Expect
-	if want == nil || !n.Passed.Guests.Any() {
+	if want == nil {
 		return nil
 	}
 	recorded := func(p run.Property) bool {
 		return p.Undeclared() && slices.Contains(want.Properties, faults.Property{Name: p.Name, Verdict: p.Verdict.String()})
+	}
+	if !n.Passed.Guests.Any() {
+		for _, v := range n.unpinned() {
+			if r := try(v.Plan); r != nil && r.OutsideModel == nil && slices.ContainsFunc(r.Properties, recorded) {
+				return &v
+			}
+		}
+		return nil
 	}
 	var work uint64
 	wider := n.withWiderStalls()
@@ -98,6 +108,22 @@ func (n Nearby) reordered() (all []Variant) {
 	for range nearbySeeds {
 		plan.Seed++
 		all = append(all, Variant{Plan: plan, How: fmt.Sprint("fails with seed ", plan.Seed, so)})
+	}
+	return all
+}
+
+// unpinned are the plan that a minimized one keeps for this purpose, and perturbed versions of that.
+func (n Nearby) unpinned() []Variant {
+	const perturbed = 24
+	plan, ok := cause.Unpinned(n.Saved)
+	if !ok || n.Saved.Expect.Edited {
+		return nil
+	}
+	all := []Variant{{Plan: plan, How: "the unpinned plan in that file still fails"}}
+	for i := range uint64(perturbed) {
+		p := near.Beside(plan, i)
+		p.Faults = n.Passed.Bounds.Clamp(p.Faults, plan.Faults)
+		all = append(all, Variant{Plan: p, How: "the unpinned plan in that file fails with another seed or other times"})
 	}
 	return all
 }

@@ -14,6 +14,9 @@
 // A change that makes the bug rarer, or moves it beyond that search, can still pass for a fix.
 // If the plan records its cause, a run with another one does not fail as before; see Otherwise.
 //
+// A minimized plan pins its schedule, and passes after almost any change. So all variations are those of the plan in
+// its Expect.Unpinned, if it has one.
+//
 // If too few perturbed plans failed (Enough is 0), MeasureFutures gives Expect.Futures: many more seeds, or
 // reruns that are reseeded from a record on. The latter count only if the changed code runs exactly as
 // before up to that record, since a shift in timing would steer all of them past the bug at once.

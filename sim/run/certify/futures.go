@@ -5,6 +5,7 @@ import (
 
 	"distsim/faults"
 	"distsim/faults/near"
+	"distsim/internal/cause"
 	"distsim/sim"
 	"distsim/sim/run"
 	"distsim/sim/run/reduce"
@@ -22,6 +23,7 @@ type fork struct {
 // from which some fail. It runs about 12 million records at most, and returns zero if the plan does not fail
 // or has a Reseed of its own.
 func MeasureFutures(s reduce.Subject, p faults.Plan, property string, o Options) faults.Futures {
+	p, _ = cause.Unpinned(p)
 	x, err := newSampler(s, p, property, o)
 	if err != nil {
 		return faults.Futures{}

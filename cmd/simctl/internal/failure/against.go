@@ -7,6 +7,7 @@ import (
 
 	"distsim/cmd/simctl/internal/subject"
 	"distsim/faults"
+	"distsim/faults/shrink"
 	"distsim/internal/analysis"
 	"distsim/sim/run/reduce"
 	"distsim/sim/run/triage"
@@ -42,15 +43,33 @@ func (r *Report) shrinkAgainst(ctx context.Context, search analysis.Search, boun
 	if err != nil {
 		return nil, nil, fmt.Errorf("--against: %w", err)
 	}
-	listed := r.Failed.Result.Plan.Workload == nil && small.Search.Plan.Workload != nil
-	failsToo := compared.Verdict == "violated" || compared.Verdict == "stalled"
-	if listed && failsToo && ctx.Err() == nil {
+	if u := small.Search.Unpinned; u != nil && compared.Verdict == "" { // an older distsim cannot run a minimized plan
+		if again, err := r.compareWith(ctx, r.Asked.Against, u.Plan); err == nil && again.Verdict != "" {
+			small.Search, compared = *u, again
+		}
+	}
+	if r.listsTheBug(ctx, small.Search, compared) && ctx.Err() == nil {
 		bounds.KeepClients = true
 		if drawn, again, err := r.shrinkAgainst(ctx, search, bounds); err == nil && again.Verdict == "holds" {
 			return drawn, again, nil
 		}
 	}
 	return small, compared, nil
+}
+
+// listsTheBug reports whether a search has listed operations with which the other version fails too.
+func (r *Report) listsTheBug(ctx context.Context, small shrink.Found, compared *Comparison) bool {
+	if r.Failed.Result.Plan.Workload != nil {
+		return false
+	}
+	if small.Plan.Workload != nil && (compared.Verdict == "violated" || compared.Verdict == "stalled") {
+		return true
+	}
+	if small.Unpinned == nil || small.Unpinned.Plan.Workload == nil {
+		return false
+	}
+	compared, err := r.compareWith(ctx, r.Asked.Against, small.Unpinned.Plan)
+	return err == nil && r.listsTheBug(ctx, *small.Unpinned, compared)
 }
 
 // compareWith runs a small plan both ways. What goes wrong with the other one costs no explanation.

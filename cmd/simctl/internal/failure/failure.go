@@ -84,7 +84,11 @@ func (r *Report) triage(ctx context.Context) error {
 	if err := r.checkGuests(); err != nil {
 		return err
 	}
-	f, err := analysis.Run(r.From.Scenario.Subject(), r.Failed.Result, r.steps(ctx))
+	failed := *r.Failed.Result
+	if e := r.From.Plan.Expect; e != nil && e.Unpinned != nil { // a go test is not sent that plan, so its result lacks it
+		failed.Plan.Expect = e
+	}
+	f, err := analysis.Run(r.From.Scenario.Subject(), &failed, r.steps(ctx))
 	var search searchError
 	switch {
 	case err == nil:

@@ -9,6 +9,7 @@ import (
 
 	"distsim/cmd/simctl/internal/subject"
 	"distsim/internal/analysis"
+	"distsim/internal/cause"
 	"distsim/internal/hunt"
 	"distsim/internal/shrunk"
 	"distsim/sim/run"
@@ -125,7 +126,8 @@ func expected(file *subject.Plan) (string, error) {
 
 // measure records in a plan how it fails on the old version of its test. A property of "" is whichever it violates.
 func measure(ctx context.Context, file *subject.Plan, v *subject.Version, property string, stop func() bool) (string, error) {
-	old, failed, err := v.Try(ctx, file.Plan)
+	plan, pinned := cause.Unpinned(file.Plan) // another version seldom has the pinned schedule, and an older distsim cannot run it
+	old, failed, err := v.Try(ctx, plan)
 	if err != nil {
 		return "", err
 	}
@@ -140,11 +142,15 @@ func measure(ctx context.Context, file *subject.Plan, v *subject.Version, proper
 	if _, fails := reduce.NewJudgeOf(old, property).Seen(failed); !fails {
 		return "", fmt.Errorf("on that version the plan violates %s, not %s; add --property %[1]s, or name another version", broken, property)
 	}
-	f, err := triage.Analyze(old, file.Plan, triage.Options{Property: property, Search: reduce.Options{Stop: stop}, Certify: true})
+	f, err := triage.Analyze(old, plan, triage.Options{Property: property, Search: reduce.Options{Stop: stop}, Certify: true})
 	if err != nil {
 		return "", err
 	}
-	file.Plan = f.Plan
+	if pinned {
+		file.Plan.Expect.Near, file.Plan.Expect.Futures = f.Plan.Expect.Near, f.Plan.Expect.Futures
+	} else {
+		file.Plan = f.Plan
+	}
 	return property, nil
 }
 

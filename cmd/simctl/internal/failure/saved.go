@@ -18,7 +18,7 @@ import (
 // nearbyWork is about five seconds of CPU time, for the variants of one saved plan.
 const nearbyWork = 5_000_000
 
-// TryPlan carries out a job with a plan's file. A saved plan with guests that passes is also tried nearby.
+// TryPlan carries out a job with a plan's file. A saved plan that passes is also tried nearby.
 func (f *Finds) TryPlan(ctx context.Context, session *hunt.Session, job hunt.Job) (err error) {
 	var p *subject.Plan
 	if job.Kind == hunt.Saved {
@@ -33,7 +33,7 @@ func (f *Finds) TryPlan(ctx context.Context, session *hunt.Session, job hunt.Job
 		return fmt.Errorf("%s belongs to %s, but this hunt is of %s; give each its own file", job.File, p.Plan.Scenario, hunted)
 	}
 	r, standing, err := enterPlan(session, job, p)
-	if err != nil || standing != hunt.IsPassed || job.Kind != hunt.Saved || !r.Result.Guests.Any() {
+	if err != nil || standing != hunt.IsPassed || job.Kind != hunt.Saved {
 		return err
 	}
 	near, err := f.failingNearby(p, r.Result)
@@ -68,8 +68,10 @@ func enterPlan(session *hunt.Session, job hunt.Job, p *subject.Plan) (*scenarios
 // failingNearby returns a variant of a saved plan that fails, with its file; nil if there is none.
 func (f *Finds) failingNearby(p *subject.Plan, passed *run.Result) (*subject.Plan, error) {
 	near := hunt.Nearby{Saved: p.Plan, Passed: passed, Work: nearbyWork}
-	if original := p.Original(); original != nil {
-		near.Original = original.Plan
+	if passed.Guests.Any() {
+		if original := p.Original(); original != nil {
+			near.Original = original.Plan
+		}
 	}
 	var last *run.Result
 	v := near.Find(func(plan faults.Plan) *run.Result {
