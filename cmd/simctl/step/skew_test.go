@@ -109,6 +109,10 @@ func TestCounterexamplesShowSkew(t *testing.T) {
 			}
 			var text strings.Builder
 			_ = why.WriteText(&text, 0)
+			wantIn(t, text.String(), c.reading)
+			why.Account = nil // as for a long run
+			text.Reset()
+			_ = why.WriteText(&text, 0)
 			wantIn(t, text.String(), c.words, listed)
 
 			var labels []string

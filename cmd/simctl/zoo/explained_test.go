@@ -18,6 +18,7 @@ import (
 	"distsim/scenarios"
 	"distsim/sim/history/ops"
 	"distsim/sim/run"
+	"distsim/sim/run/account"
 	"distsim/sim/run/causes"
 	"distsim/sim/run/certify"
 	"distsim/sim/simtest/golden"
@@ -47,10 +48,12 @@ func (f *find) small() bool {
 	return f.Size.Faults <= 6 && f.Size.Operations <= 8 && f.Size.Records < 500
 }
 
-// lines counts those that simctl explain prints to a pipe: the text, and one about the shrunk run.
+// lines counts those of the table of main events, as simctl explain prints it to a pipe, and one about the shrunk run.
 func (f *find) lines() int {
 	var text strings.Builder
-	_ = f.WriteText(&text, 0) // a Builder does not fail
+	table := f.Explanation
+	table.Account = nil
+	_ = table.WriteText(&text, 0) // a Builder does not fail
 	return strings.Count(text.String(), "\n") + 1
 }
 
@@ -68,7 +71,8 @@ func (f *find) named() string {
 	if wrong == nil {
 		wrong = s.B
 	}
-	if slices.ContainsFunc(f.Steps, func(x causes.Step) bool { return x.AtNS == int64(wrong.At) && x.Node == wrong.Node }) {
+	listed := func(r account.Row) bool { return r.AtNS == int64(wrong.At) && r.Node == wrong.Node }
+	if f.Account.Whole() && slices.ContainsFunc(f.Account.Rows, listed) || slices.ContainsFunc(f.Steps, func(x causes.Step) bool { return x.AtNS == int64(wrong.At) && x.Node == wrong.Node }) {
 		return "E"
 	}
 	return "A"

@@ -21,7 +21,7 @@ import (
 // Account is a run from the start of its fault phase up to a violation.
 type Account struct {
 	Size
-	Rows  []Row    `json:"rows,omitempty"`  // nil: there would be more than 150
+	Rows  []Row    `json:"rows,omitempty"`  // nil: the steps would take more than 150
 	Stall *Stall   `json:"stall,omitempty"` // only of a liveness violation
 	End   Row      `json:"end"`             // the violation
 	Notes []string `json:"notes,omitempty"` // sentences
@@ -102,7 +102,7 @@ func Of(again func(faults.Plan, run.Options) (*run.Result, error), r *run.Result
 	if x.mayFit() {
 		a.Rows = x.folded(x.rows(x.first, x.last), mostRows)
 	}
-	if len(a.Rows) > mostRows {
+	if rowsOfSteps(a.Rows) > mostRows {
 		a.Rows = nil
 	}
 	if stall != nil {
@@ -116,6 +116,13 @@ func Of(again func(faults.Plan, run.Options) (*run.Result, error), r *run.Result
 	}
 	x.polish(a)
 	return a
+}
+
+func rowsOfSteps(rows []Row) (n int) {
+	for _, r := range rows {
+		n += min(r.Step, 1)
+	}
+	return n
 }
 
 // Whole reports whether there is an account, and it lists all steps.

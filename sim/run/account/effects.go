@@ -60,6 +60,9 @@ func (x *index) effectText(r *sim.Record) string {
 	if name == `"directory"` {
 		name = "the directory"
 	}
+	if r.Kind == sim.KindWrite && r.K == 0 { // no bytes, and the trace does not say which
+		return "truncates, replaces or removes " + name
+	}
 	text = phrase.Of(r, name).Action()
 	if r.Kind == sim.KindSync && x.slowSync(r) {
 		text += " (slow: takes " + span(r.Due-r.At) + ")"

@@ -205,7 +205,7 @@ func (x *index) faultNotes(t tally) (notes []string) {
 	}
 	if len(idle) > 0 {
 		slices.Sort(idle)
-		notes = append(notes, "Not shown: pauses and losses that only keep "+nodeList(slices.Compact(idle))+" idle.")
+		notes = append(notes, "Not shown: pauses and losses that only keep a node idle ("+nodeList(slices.Compact(idle))+").")
 	}
 	return notes
 }

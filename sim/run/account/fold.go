@@ -16,10 +16,10 @@ func (x *index) mayBeIdle(r *sim.Record) bool {
 		len(x.views[r.Seq]) == 0 && !slices.ContainsFunc(x.effects[r.Seq], acts)
 }
 
-// folded joins idle ticks and exact repetitions. If that leaves more than half of some rows, it also joins steps that
+// folded joins idle ticks and exact repetitions. If that leaves more than two thirds of some rows, it also joins steps that
 // repeat with other numbers. A joined row has the sum of the changes.
 func (x *index) folded(rows []Row, room int) []Row {
-	if out := x.fold(rows, false); len(out) <= room/2 {
+	if out := x.fold(rows, false); rowsOfSteps(out) <= 2*room/3 {
 		return out
 	}
 	return x.fold(rows, true)

@@ -270,16 +270,20 @@ func lastName(field string) string { return field[strings.LastIndex(field, ".")+
 func (x *index) violation() Row {
 	f := x.finding
 	row := Row{AtNS: int64(f.At), Record: x.end, Text: f.Detail}
-	if len(f.Ops) == 0 {
-		return row
+	var summary []story.Step
+	if len(f.Ops) > 0 {
+		summary = x.teller.Anomaly(f.Violation, f.Ops, f.Cycle).Steps
 	}
-	for _, s := range x.teller.Anomaly(f.Violation, f.Ops, f.Cycle).Steps {
+	for _, s := range summary {
 		if s.Impossible {
 			row = Row{AtNS: s.AtNS, Record: s.Record, Text: s.Text}
 		}
 		if s.Impossible && s.Note != "" {
 			row.Notes = []string{s.Note}
 		}
+	}
+	if clocks := x.clocks.AtEvent(row.Record, sim.Time(row.AtNS)); clocks != "" {
+		row.Notes = append(row.Notes, "clocks: "+nodenames.Of(x.trace).In(clocks))
 	}
 	return row
 }

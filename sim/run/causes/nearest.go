@@ -67,7 +67,7 @@ func (e *explainer) sooner() *Nearest {
 	for _, part := range []time.Duration{16, 8, 4, 2} {
 		for _, f := range struck {
 			planned := e.plan.Faults[f.entry].For
-			if planned == 0 || e.over() {
+			if planned < 10*time.Microsecond || e.over() { // so short a fault only orders steps
 				continue
 			}
 			p := e.plan.Clone()
