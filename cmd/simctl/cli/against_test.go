@@ -32,6 +32,7 @@ func TestExplainAgainst(t *testing.T) {
 		fixed:                   {"this build", "other"},
 	} {
 		r := in.run("explain", "even-cluster", "--seed", "1", "--against", other)
+		_, afterSteps, _ := strings.Cut(r.stdout, "✗")
 		here, there, found := "", "", false
 		for line := range strings.Lines(r.stdout) {
 			if strings.HasPrefix(line, "Later differences") {
@@ -43,7 +44,7 @@ func TestExplainAgainst(t *testing.T) {
 			}
 		}
 		if r.code != 0 || !found || !strings.Contains(here, "→ role leader") || !strings.HasSuffix(here, "  ("+marks[0]+")\n") ||
-			strings.Contains(there, "role leader") || !strings.HasSuffix(there, "  ("+marks[1]+")\n") || strings.Count(r.stdout, "\n") > 36 {
+			strings.Contains(there, "role leader") || !strings.HasSuffix(there, "  ("+marks[1]+")\n") || strings.Count(afterSteps, "\n") > 24 {
 			t.Errorf("--against %s: exit %d\n%s%s", other, r.code, r.stdout, r.stderr)
 		}
 	}
@@ -72,7 +73,7 @@ func TestExplainAgainstOtherPrograms(t *testing.T) {
 	} {
 		dir := t.TempDir()
 		r := fixtureIn(t, dir).run("explain", "doomed", "--against", script(t, dir, text))
-		if r.code != 2 || !strings.Contains(r.stderr, want) || !strings.Contains(r.stdout, "fail rate") {
+		if r.code != 2 || !strings.Contains(r.stderr, want) || !strings.Contains(r.stdout, "Shrunk counterexample (") {
 			t.Errorf("%s: exit %d, want 2 and %q\n%s%s", text, r.code, want, r.stdout, r.stderr)
 		}
 	}

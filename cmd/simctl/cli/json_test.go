@@ -438,6 +438,7 @@ type replayDocument struct {
 	Differences  []struct {
 		What, Expected, Got string
 	} `json:"differences"`
+	Account *account.Account `json:"account"`
 }
 
 func TestReplayJSON(t *testing.T) {

@@ -60,8 +60,8 @@ func (x *index) effectText(r *sim.Record) string {
 	if name == `"directory"` {
 		name = "the directory"
 	}
-	if r.Kind == sim.KindWrite && r.K == 0 { // no bytes, and the trace does not say which
-		return "truncates, replaces or removes " + name
+	if r.Kind == sim.KindWrite && r.K == 0 { // a rename, removal or truncation; the trace does not say which
+		return "changes the name or size of " + name
 	}
 	text = phrase.Of(r, name).Action()
 	if r.Kind == sim.KindSync && x.slowSync(r) {
