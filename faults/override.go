@@ -98,10 +98,14 @@ func (o Override) checkPurpose() error {
 		{sim.OfSync, sim.ForFailure}:      sim.Chance,
 		{sim.OfSync, sim.ForPhantom}:      sim.Chance,
 		{sim.OfSync, sim.ForMisdirect}:    sim.Chance,
+		{sim.OfSync, sim.ForKept}:         sim.Pick,
 		{sim.OfCrash, sim.ForKept}:        sim.Pick,
 		{sim.OfCrash, sim.ForTorn}:        sim.Pick,
 	}
 	at := shape{o.ID.Subject, o.ID.Purpose}
+	if o.ID.Subject == sim.OfCrash && o.ID.Name != "" { // one change, under keep-subset
+		want = map[shape]sim.OutcomeKind{{sim.OfCrash, sim.ForKept}: sim.Chance}
+	}
 	draw := at == shape{sim.OfNode, sim.ForValue} && o.Kind >= sim.Chance && o.Kind <= sim.Value
 	if !draw && (want[at] == 0 || want[at] != o.Kind) {
 		return fmt.Errorf("%s cannot be overridden for %v", o.Outcome(), o.ID)
@@ -179,7 +183,7 @@ func (o Override) fit(out sim.Outcomes) (int64, bool) {
 	switch {
 	case o.Kind != out.Kind:
 		return 0, false
-	case o.ID.Subject == sim.OfCrash:
+	case o.ID.Subject == sim.OfCrash && o.Kind == sim.Pick:
 		return min(o.Value, out.N-1), true
 	case out.Kind == sim.Pick && o.Value >= out.N:
 		return 0, false

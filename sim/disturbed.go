@@ -73,7 +73,10 @@ func (w *World) leaveDatagram(m, dst *machine, s *messageStream, o *outgoing, e 
 	lost := e.loss > 0 && chance(drawKeyed(s.key, s.k, 0, ForLoss), e.loss)
 	doubled := e.copies != nil || e.duplicate > 0 && chance(drawKeyed(s.key, s.k, 0, ForDuplicate), e.duplicate)
 	if w.chooser != nil {
-		lost = w.decide(s, o, m.id, ForLoss, e.loss, lost)
+		drawn := lost
+		if lost = w.decide(s, o, m.id, ForLoss, e.loss, lost); lost && !drawn {
+			w.noteChosen(m.id, o.to, w.now)
+		}
 	}
 	if lost {
 		if decidedByRule(s, ForLoss, w.net.cfg.Loss, e.loss) {
@@ -265,7 +268,7 @@ func (w *World) latency(s *messageStream, o *outgoing, from NodeID, e *linkEffec
 	}
 	if w.chooser != nil {
 		id := w.messageIdentity(s, from, o.to, copy, ForLatency)
-		d = Time(w.choose(id, Outcomes{Kind: Value, Dist: w.net.cfg.Latency}, int64(d)))
+		d = Time(w.chooseLatency(id, w.net.cfg.Latency, int64(d)))
 	}
 	if e.reorders != nil && copy == 0 && !w.net.cfg.FIFO {
 		d = addTime(d, w.reorder(s, o, from, e))

@@ -1,11 +1,22 @@
 package sim
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+)
 
 // health remembers when disturbances ended. It is not part of the trace.
 type health struct {
-	nodes []nodeHealth // by machine.index
-	ended []endedRule  // oldest first
+	nodes  []nodeHealth  // by machine.index
+	ended  []endedRule   // oldest first
+	chosen []chosenFault // the latest of each link and disk
+}
+
+// A chosenFault is a loss or a long delay that a Chooser has decided on, such as the override of a plan. That of a sync
+// has its node at both ends.
+type chosenFault struct {
+	from, to NodeID
+	until    Time
 }
 
 type nodeHealth struct {
@@ -26,7 +37,8 @@ const maxBacklog = 16
 //
 // A node is healthy while it is up, not paused and not slow, its clocks neither drift nor step, and its
 // disk has no fault and at most 16 syncs waiting. A link is healthy while no fault applies to it; the
-// usual latency and loss of [NetConfig] are not faults.
+// usual latency and loss of [NetConfig] are not faults. An override that loses a message is one, and so is one
+// that lets a message or a sync take more than twice the longest usual time.
 func (w *World) HealthySince(nodes ...NodeID) Time {
 	var since Time
 	for _, id := range nodes {
@@ -35,6 +47,14 @@ func (w *World) HealthySince(nodes ...NodeID) Time {
 			return Never
 		}
 		since = max(since, w.health.nodes[m.index].healed, m.clock.t0)
+	}
+	for _, f := range w.health.chosen {
+		if slices.Contains(nodes, f.from) && slices.Contains(nodes, f.to) {
+			since = max(since, f.until)
+		}
+	}
+	if since > w.now {
+		return Never
 	}
 	for _, r := range w.net.rules {
 		if w.coversAny(r, nodes) {
@@ -81,4 +101,24 @@ func (w *World) noteMissed(a, b NodeID, t Time) {
 		h := &w.health.nodes[w.machine(id).index]
 		h.missed = max(h.missed, t)
 	}
+}
+
+// noteChosen notes a chosenFault.
+func (w *World) noteChosen(from, to NodeID, until Time) {
+	for i := range w.health.chosen {
+		if f := &w.health.chosen[i]; f.from == from && f.to == to {
+			f.until = max(f.until, until)
+			return
+		}
+	}
+	w.health.chosen = append(w.health.chosen, chosenFault{from, to, until})
+}
+
+// chooseLatency asks the Chooser how long a message or a sync takes.
+func (w *World) chooseLatency(id Identity, usual Dist, drawn int64) int64 {
+	d := w.choose(id, Outcomes{Kind: Value, Dist: usual}, drawn)
+	if d > drawn && d/2 > int64(usual.Max()) {
+		w.noteChosen(id.Node, cmp.Or(id.Peer, id.Node), addTime(w.now, uint64(d)))
+	}
+	return d
 }

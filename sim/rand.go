@@ -72,6 +72,9 @@ func (id Identity) String() string {
 	case OfSync:
 		return fmt.Sprintf("sync %v %s #%d", id.Node, id.Name, id.K)
 	case OfCrash:
+		if id.Name != "" {
+			return fmt.Sprintf("crash %v #%d change %s", id.Node, id.K, id.Name)
+		}
 		return fmt.Sprintf("crash %v #%d", id.Node, id.K)
 	case OfTimer:
 		return fmt.Sprintf("timer %v %s #%d", id.Node, id.Name, id.K)

@@ -2,6 +2,7 @@ package planfile
 
 import (
 	"fmt"
+	"strconv"
 
 	"distsim/sim"
 )
@@ -68,8 +69,13 @@ func (d *decoder) identityOf(kind string, n *node) sim.Identity {
 }
 
 // more reads what only some identities have: the operation of a client's draw,
-// and the copy of a message.
+// the copy of a message, and the unsynced change that a crash finds.
 func (f *fields) more(id *sim.Identity) {
+	if id.Subject == sim.OfCrash {
+		if n := f.take("change"); n != nil {
+			id.Name = strconv.FormatUint(f.d.natural(n, "change", 1), 10)
+		}
+	}
 	if id.Subject == sim.OfMessage {
 		if n := f.take("copy"); n != nil {
 			id.Copy = uint8(min(f.d.natural(n, "copy", 1), 2))
@@ -128,6 +134,9 @@ func identityText(id sim.Identity) string {
 	case sim.OfSync:
 		return fmt.Sprintf("sync: {node: %v, file: %s, %s}", id.Node, quote(id.Name), k)
 	case sim.OfCrash:
+		if id.Name != "" {
+			k += ", change: " + id.Name
+		}
 		return fmt.Sprintf("crash: {node: %v, %s}", id.Node, k)
 	default:
 		if op := id.K >> opShift; op > 0 && id.Node.IsClient() {

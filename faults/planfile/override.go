@@ -46,7 +46,7 @@ func outcomes(s sim.Subject) []string {
 	case sim.OfTimer:
 		return []string{"took"}
 	case sim.OfSync:
-		return []string{"latency", "failed", "phantom", "misdirected"}
+		return []string{"latency", "failed", "phantom", "misdirected", "kept"}
 	case sim.OfCrash:
 		return []string{"kept", "torn"}
 	default:
@@ -68,7 +68,11 @@ func lengths() map[string]sim.Purpose {
 }
 
 func (d *decoder) outcome(o *faults.Override, name string, n *node) {
-	if purpose, is := chances()[name]; is {
+	purpose, is := chances()[name]
+	if name == "kept" && o.ID.Subject == sim.OfCrash && o.ID.Name != "" {
+		purpose, is = sim.ForKept, true
+	}
+	if is {
 		o.Kind, o.ID.Purpose = sim.Chance, purpose
 		if d.flag(n, name) {
 			o.Value = 1

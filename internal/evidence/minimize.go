@@ -25,7 +25,6 @@ type Minimized struct {
 	Found     bool // false: the plan has run as it was
 	Converged bool // the search has ended before its budget did
 	Runs      int
-	Spent     uint64
 }
 
 // Kind tells the violations of one property apart: a history by its anomaly, and a panic or a failed check by the words

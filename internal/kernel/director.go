@@ -26,6 +26,9 @@ type Director interface {
 	// Resume ends a pause at once.
 	Resume(node uint32)
 
+	// Disturbed tells the invariants that a link, or the disk of one node, has not been healthy until a time.
+	Disturbed(from, to uint32, until int64)
+
 	// Operation is the number of a client's latest operation.
 	Operation(client uint32) int
 

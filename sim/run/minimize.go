@@ -27,7 +27,6 @@ func (t *Trial) minimize(ask *evidence.Minimize) ending {
 		outcome = minimize.Search(c.run, plan, ask, func(p faults.Plan) { best.Store(&p) })
 		return nil
 	})
-	t.minimized = evidence.Minimized{Spent: ask.Budget}
 	if end.hung {
 		c.attempt.monitor.watch.Leave()
 	} else {
@@ -58,8 +57,8 @@ func (c *candidates) run(plan *faults.Plan, how *minimize.How) (v minimize.Verdi
 	if how.EndsEarly || property == faults.ProgressProperty || property == frozenProperty {
 		t.opt.Property = property
 	}
-	if p := t.system.Progress; p != nil && property == faults.ProgressProperty && how.Haste > 1 {
-		t.opt.Bound = p.Bound / time.Duration(how.Haste)
+	if p := t.system.Progress; p != nil && property == faults.ProgressProperty && how.Patience > 0 {
+		t.opt.Bound = min(p.Bound, time.Duration(how.Patience)*cmp.Or(t.system.Model.Most, time.Second))
 	}
 	t.monitor.watch.Enter()
 	if err := t.execute(); err != nil || t.installed == nil {

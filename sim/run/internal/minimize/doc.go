@@ -31,7 +31,7 @@ type How struct {
 	Direct func(Stage) bool
 
 	EndsEarly bool // the phases that the property does not need are left out
-	Haste     int  // divides the bound for progress
+	Patience  int  // if positive, progress is awaited only for so many times the length of a fault
 	Unjudged  bool // no checker is asked; Direct may set it
 }
 

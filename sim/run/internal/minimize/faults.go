@@ -155,6 +155,7 @@ func (p *player) endInjection(x *injection) kernel.Heal {
 
 // finish ends all faults right after the last step. With release, the scheduler then goes on.
 func (p *player) finish(release bool) {
+	p.chargeLosses()
 	p.kernel.Advance(int64(p.now() + 1))
 	for i := range p.all {
 		n := &p.all[i]

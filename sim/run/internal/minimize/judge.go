@@ -29,8 +29,9 @@ type judge struct {
 }
 
 const (
-	unlimited = math.MaxInt32
-	runWork   = 100 // of building a world, in records
+	fullPatience = 20 // the caller confirms the result with the whole bound
+	unlimited    = math.MaxInt32
+	runWork      = 100 // of building a world, in records
 )
 
 func (j *judge) count(v Verdict) Verdict {
@@ -91,10 +92,11 @@ func (j *judge) endFaultPhase(p *faults.Plan) {
 type candidate struct {
 	steps      []step
 	cost, debt int
-	usual      bool // as in its manner
+	owed       uint64 // as in the player
+	usual      bool   // as in its manner
 }
 
-func (j *judge) candidate() candidate { return candidate{j.kept(), j.cost, j.debt, j.usual} }
+func (j *judge) candidate() candidate { return candidate{j.kept(), j.cost, j.debt, j.owed, j.usual} }
 
 // replay is the manner in which a candidate without debts runs as it has.
 func (c *candidate) replay() manner {
@@ -123,12 +125,12 @@ type result struct {
 // measure runs a plan under the ordinary scheduler.
 func (j *judge) measure(plan faults.Plan) (r result, fails bool) {
 	var c counter
-	v := j.count(j.system(&plan, &How{Observer: &c, Begin: func(Stage) { c = counter{} }}))
+	v := j.count(j.system(&plan, &How{Patience: fullPatience, Observer: &c, Begin: func(Stage) { c = counter{} }, Chooser: c.watch}))
 	if v.Stalled {
 		v.Record = c.endOfFaults
 	}
 	steps, _ := slices.BinarySearch(c.steps, v.Record+1)
-	return result{plan, steps}, v.Fails
+	return result{plan, steps}, v.Fails && !(c.lateFault && j.whole)
 }
 
 // A counter is an observer that lists the records of deliveries, timers, crashes and restarts.
@@ -136,6 +138,19 @@ type counter struct {
 	steps       []uint64
 	endOfFaults uint64
 	healed      bool
+	lateFault   bool // an override has lost or delayed something after the fault phase
+}
+
+// watch implements How.Chooser.
+func (c *counter) watch(ofPlan sim.Chooser) sim.Chooser {
+	if ofPlan == nil {
+		return nil
+	}
+	return sim.ChooserFunc(func(id sim.Identity, o sim.Outcomes, drawn int64) int64 {
+		v := ofPlan.Choose(id, o, drawn)
+		c.lateFault = c.lateFault || c.healed && v > drawn && id.Purpose != sim.ForValue
+		return v
+	})
 }
 
 func (c *counter) Record(seq uint64, r *sim.Core) {

@@ -10,8 +10,8 @@ import (
 	"distsim/sim"
 )
 
-// A span is how long something takes: at least, usually and at most.
-type span struct{ least, usual, most sim.Time }
+// A span is how long something takes: at least, usually, at most without a fault, and at most.
+type span struct{ least, usual, healthy, most sim.Time }
 
 // limits are what the fault model lets a schedule do.
 type limits struct {
@@ -58,14 +58,14 @@ func limitsOf(s Stage, ask *evidence.Minimize) *limits {
 			pause:   pause,
 			pauses:  allows(&m, pause, 0),
 			crashes: allows(&m, faults.Crash{Target: faults.On(id), Model: m.CrashModels[0]}, 0),
-			quotas:  id.IsClient() && s.Plan.Workload == nil && !slices.Contains(ask.Finish, uint32(id)),
+			quotas:  id.IsClient() && uint32(id) != s.World.Internals().State().Client && s.Plan.Workload == nil && !slices.Contains(ask.Finish, uint32(id)),
 		})
 	}
 	return l
 }
 
 func spanOf(d sim.Dist, most time.Duration) span {
-	return span{sim.Time(d.Min()), sim.Time(d.Usual()), sim.Time(most)}
+	return span{sim.Time(d.Min()), sim.Time(d.Usual()), sim.Time(d.Max()), sim.Time(most)}
 }
 
 func allows(m *faults.Model, f faults.Fault, length time.Duration) bool {

@@ -94,7 +94,7 @@ func (p *player) clearLink(n *node, i int32) bool {
 		return true
 	}
 	for j := p.messages[i].previous; j != 0 && p.messages[j].inFlight(); j = p.messages[j].previous {
-		if !p.miss(j) && !p.misses() {
+		if !p.miss(j) && !p.skips() {
 			p.offer(j)
 			p.flush(n)
 			break
@@ -129,7 +129,7 @@ func (p *player) deliverDue(i int32) {
 	n := p.node(sim.NodeID(m.To))
 	next := p.upcoming(n)
 	listed := next != nil && next.kind == deliver && next.typ == m.Type && get(p.became, int(next.source)) == m.source
-	if p.miss(i) || (!listed || n.paused || next.at > p.now() && !p.hasty) && p.misses() {
+	if p.miss(i) || (!listed || n.paused || next.at > p.now() && !p.hasty) && p.skips() {
 		return
 	}
 	for p.resume(n); n.due < p.now() && !p.over(); {
@@ -145,7 +145,7 @@ func (p *player) deliverDue(i int32) {
 func (p *player) appendInFlight(events []kernel.Event) []kernel.Event {
 	for i := 1; i < len(p.messages); i++ {
 		m := &p.messages[i]
-		if m.taken > 0 || m.gone || m.missable != 0 || p.loses && m.From != m.To && sim.Time(m.At) < p.now() {
+		if m.taken > 0 || m.gone || m.missable != 0 || p.loses && m.From != m.To && (p.losesRest || sim.Time(m.At) < p.now()) {
 			continue
 		}
 		m.At = max(m.At, int64(p.now()))
@@ -154,3 +154,35 @@ func (p *player) appendInFlight(events []kernel.Event) []kernel.Event {
 	}
 	return events
 }
+
+// noteDelay accounts for the time that a message or a sync has taken.
+func (p *player) noteDelay(from, to uint32, took sim.Time, s *span) {
+	if took > s.healthy {
+		p.cost += p.faultPrice
+	}
+	if took > 2*s.usual {
+		p.kernel.Disturbed(from, to, int64(p.now()))
+	}
+}
+
+// noteLosses tells the world about the messages that are overdue by now.
+func (p *player) noteLosses() {
+	for ; p.unjudged < len(p.messages) && p.messages[p.unjudged].sent+2*p.message.usual < p.now(); p.unjudged++ {
+		if m := &p.messages[p.unjudged]; m.inFlight() {
+			p.kernel.Disturbed(m.From, m.To, int64(m.sent))
+		}
+	}
+}
+
+// chargeLosses charges for the messages without which their receivers have gone on.
+func (p *player) chargeLosses() {
+	for i := 1; i < len(p.messages) && p.faultPrice > 0; i++ {
+		m := &p.messages[i]
+		if latest := p.node(sim.NodeID(m.To)).latest; m.inFlight() && m.missable == 0 && latest != none && p.out[latest].at > m.sent+p.message.healthy {
+			p.cost += p.faultPrice
+		}
+	}
+}
+
+// skips reports whether the run leaves out a message that must arrive, at the price of a debt.
+func (p *player) skips() bool { return p.skipsMessages && p.misses() }

@@ -33,8 +33,9 @@ var moves = []move{
 	{(*edit).calm, 2, false},
 	{(*edit).changeFault, 2, false},
 	{(*edit).timing, 1, true},
+	{(*edit).postpone, 3, true},
 	{(*edit).closeGap, 2, true},
-	{(*edit).redrive, 3, true},
+	{(*edit).redrive, 2, true},
 	{(*edit).rest, 2, true},
 	{(*edit).changeDraw, 2, true},
 	{(*edit).shift, 4, true},
@@ -391,4 +392,23 @@ func (e *edit) redrive() {
 	}
 	e.drop(func(x step) bool { return x.node.IsClient() && x.kind == timer && len(x.draws) == 0 })
 	e.m.exact, e.m.drive, e.m.hasty = false, true, true
+}
+
+// postpone repeats the delivery that has armed an overdue timer, as a heartbeat puts off an election.
+func (e *edit) postpone() {
+	for i := e.from; i < len(e.list); i++ {
+		overtook := e.list[i].overtook
+		if e.list[i].id == none || overtook == none || e.current.steps[overtook].kind != deliver || e.random.oneIn(3) {
+			continue
+		}
+		x := e.current.steps[overtook]
+		x.id, x.again, x.at = none, true, e.list[i].at
+		if e.random.oneIn(2) { // a later message of its kind
+			x.source, x.at = none, 0
+			i -= e.random.intn(max(i-int(overtook), 1))
+		}
+		e.list, e.m.exact = slices.Insert(e.list, i, x), false
+		return
+	}
+	e.dropNode()
 }

@@ -47,7 +47,7 @@ func (p *player) earliest(until sim.Time) obligation {
 		case !n.paused && !n.crashed:
 			offer(timerDue, n.due, n, 0)
 		case n.paused && !n.allowed:
-			if p.strict() {
+			if p.strictAt(n) {
 				offer(pauseDeadline, n.since, n, 0)
 			}
 		case n.overdue:
@@ -108,7 +108,7 @@ func (p *player) meetOne(until sim.Time) bool {
 			p.end(n)
 		}
 	case pauseDeadline:
-		if s := p.upcoming(n); s != nil && s.kind == timer && s.at == o.at || !p.misses() {
+		if s := p.upcoming(n); s != nil && s.kind == timer && s.at == o.at || p.strictAt(n) || !p.misses() {
 			p.resume(n)
 		} else {
 			n.overdue = true
@@ -188,12 +188,15 @@ func (p *player) fireOrPause(n *node) {
 	}
 	allowed := p.sleeps(n) || n.pauses && !n.awake && p.stopped < p.model.MaxDown && p.freed != p.now()
 	inTime := n.due > n.lastAt && n.due == p.now()
-	if p.strict() && !(allowed && inTime) {
+	if p.strictAt(n) && !(allowed && inTime) {
 		p.fireFirst(n)
 		return
 	}
 	if allowed && !inTime {
 		p.debt++
+	}
+	if !allowed || !inTime {
+		p.owed |= bit(t.Type, n.id)
 	}
 	n.paused, n.allowed, n.overdue, n.since = true, allowed, false, p.now()
 	if n.period = n.due; get(p.byRecord, int(t.Step)) != none {
@@ -219,6 +222,7 @@ func (p *player) stop(n *node, by int) {
 // resume ends the pause of a node, if it has one.
 func (p *player) resume(n *node) {
 	if n.paused {
+		p.cost += p.faultPrice
 		p.endPause(n)
 		p.kernel.Resume(uint32(n.id))
 	}

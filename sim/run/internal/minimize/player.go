@@ -21,7 +21,8 @@ type manner struct {
 	quit   bool // clients quit once none of their messages is listed any more, and not where the list says so
 	tail   int  // healthy steps at the end
 
-	strictFrom, strictTo int // the stretch of the list in which all obligations are met
+	strictFrom, strictTo int    // the stretch of the list in which all obligations are met
+	strictTimers         uint64 // the bits of the timers that never stay overdue
 
 	limit int // of the cost, at which the run ends
 }
@@ -31,8 +32,11 @@ type player struct {
 	*limits
 	manner
 	timing
-	random   random
-	compiler *compiler // nil: no plan is wanted
+	random        random
+	skipsMessages bool      // a message that cannot be lost may be left out for a debt
+	losesRest     bool      // the messages that are in flight after the last step are lost, if they may be
+	faultPrice    int       // of each loss, long delay, and pause that ends
+	compiler      *compiler // nil: no plan is wanted
 
 	stage  Stage
 	world  *sim.World
@@ -48,6 +52,8 @@ type player struct {
 	facts      []stepFacts // by id in out
 	byRecord   []int32     // ids in out
 	cost, debt int
+	owed       uint64         // the bits of the timers that have caused debts
+	overtook   int32          // for the step that begins
 	overtaken  []uint64       // the types of the timers that steps have overtaken
 	harm       map[uint64]int // what each adds to that debt; it outlasts a run
 	boots      int            // the first ones, with which out begins
@@ -57,6 +63,7 @@ type player struct {
 	all      []node
 	byPlace  []*node
 	messages []message // the first is unused, so that 0 means none
+	unjudged int       // the first message that is not overdue yet
 	oldest   int       // no message before it has a deadline any more
 	midStep  bool      // a node has crashed within a step
 	fixed    []kernel.Event
@@ -125,6 +132,11 @@ func (p *player) node(id sim.NodeID) *node {
 func (p *player) over() bool   { return p.cost > p.limit || p.kernel.Stopped() }
 func (p *player) strict() bool { return p.strictFrom <= p.pos && p.pos < p.strictTo }
 
+// strictAt reports whether the first timer of a node must fire if the model demands that.
+func (p *player) strictAt(n *node) bool {
+	return p.strict() || p.strictTimers != 0 && n.due != sim.Never && p.strictTimers&bit(n.timers[n.first].Type, n.id) != 0
+}
+
 // play runs the list.
 func (p *player) play(s Stage) {
 	p.reset(s)
@@ -152,10 +164,10 @@ func (p *player) reset(s Stage) {
 	p.kernel = s.World.Internals().Direct(p.compiler == nil && s.Plan.Calm)
 	p.out, p.facts, p.byRecord, p.became, p.draws = p.out[:0], p.facts[:0], p.byRecord[:0], p.became[:0], p.draws[:0]
 	p.messages, p.fixed, p.injected = append(p.messages[:0], message{}), p.fixed[:0], p.injected[:0]
-	p.pos, p.cost, p.debt, p.stopped, p.oldest = 0, 0, 0, 0, 1
+	p.pos, p.cost, p.debt, p.stopped, p.oldest, p.unjudged = 0, 0, 0, 0, 1, 1
 	p.freed, p.entries, p.midStep = none, p.entries[:0], false
 	p.causes, p.deadlines, p.waits = p.causes[:0], p.deadlines[:0], p.waits[:0]
-	p.overtaken = p.overtaken[:0]
+	p.overtaken, p.overtook, p.owed = p.overtaken[:0], none, 0
 	if p.all == nil {
 		p.all = make([]node, len(p.nodes))
 		p.byPlace = make([]*node, 2*len(p.nodes)+2)
@@ -236,7 +248,7 @@ func (p *player) enter(s *step, source int32, cost int) *step {
 	p.cost += cost
 	p.out, p.facts = append(p.out, *s), append(p.facts, stepFacts{record: record, sentBefore: s.sent})
 	o := &p.out[id]
-	o.debt = int32(p.debt)
+	o.debt, o.overtook, p.overtook = int32(p.debt), p.overtook, none
 	o.id, o.source, o.at, o.draws, o.sent = id, source, p.now(), nil, 0
 	return o
 }
@@ -246,6 +258,7 @@ func (p *player) begin(n *node, s *step, source int32, cost int) *step {
 	o := p.enter(s, source, cost)
 	o.node = n.id
 	p.noteStep(n, o)
+	p.noteLosses()
 	if o.ahead = n.defers; o.ahead {
 		p.debt++
 	}
@@ -336,15 +349,8 @@ func (p *player) Choose(id sim.Identity, o sim.Outcomes, drawn int64) int64 {
 		d.lo, d.hi = int64(min(o.PPM/1_000_000, 1)), int64(min(o.PPM, 1))
 	}
 	p.decide(&d)
-	override := faults.Override{ID: id, Kind: o.Kind, Value: d.value}
-	switch {
-	case d.value == drawn:
-	case id.Purpose != sim.ForKept || id.Subject == sim.OfCrash && o.Kind == sim.Pick:
-		p.compiler.override(override)
-	case p.strict(): // no plan can override it
-		d.value = drawn
-	default:
-		p.debt++
+	if d.value != drawn {
+		p.compiler.override(faults.Override{ID: id, Kind: o.Kind, Value: d.value})
 	}
 	s := &p.out[len(p.out)-1]
 	p.draws = append(p.draws, d)

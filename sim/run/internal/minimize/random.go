@@ -28,3 +28,13 @@ func (r *random) size(n int) int {
 func (r *random) exponential(median int) int {
 	return median*bits.TrailingZeros64(uint64(r.below(1<<20))|1<<20) + r.intn(median)
 }
+
+// someOf keeps some of the bits of a set that is not empty.
+func (r *random) someOf(set uint64) uint64 {
+	for range r.intn(4) {
+		if fewer := set & (uint64(r.below(1<<32))<<32 | uint64(r.below(1<<32))); fewer != 0 {
+			set = fewer
+		}
+	}
+	return set
+}

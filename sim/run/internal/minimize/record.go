@@ -36,7 +36,7 @@ type sendKey struct {
 // record runs a plan, and lists its steps.
 func record(system System, plan *faults.Plan, ask *evidence.Minimize) (*recorder, Verdict) {
 	r := &recorder{ask: ask, origins: map[uint64]origin{}, sends: map[sendKey]int32{}, latest: map[sim.NodeID]int{}}
-	return r, system(plan, &How{Observer: r, Begin: r.begin, Chooser: func(ofPlan sim.Chooser) sim.Chooser {
+	return r, system(plan, &How{Patience: 1, Observer: r, Begin: r.begin, Chooser: func(ofPlan sim.Chooser) sim.Chooser {
 		r.ofPlan = ofPlan
 		return r
 	}})

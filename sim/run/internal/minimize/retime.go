@@ -21,6 +21,9 @@ type wait struct {
 	armed, step int32 // step is none at the end
 	period      sim.Time
 	fires       bool // in that step
+
+	draw *draw // that the period depends on; may be nil
+	unit int64 // of that draw, in nanoseconds
 }
 
 // timing collects the constraints of a run, and solves them.
@@ -36,7 +39,7 @@ type timing struct {
 
 // noteStep adds the constraints of a step that begins.
 func (p *player) noteStep(n *node, o *step) {
-	if n.latest != none {
+	if o.previous = n.latest; n.latest != none {
 		gap := max(n.busyUntil-p.out[n.latest].at, 0)
 		if o.kind == boot {
 			gap = p.downtime
@@ -57,7 +60,7 @@ func (p *player) noteWaits(n *node, step int32) {
 	for i := range n.timers {
 		t := &n.timers[i]
 		if armed := get(p.byRecord, int(t.Step)); armed != none {
-			p.waits = append(p.waits, wait{armed, step, sim.Time(t.Due) - p.out[armed].at, t == p.firing})
+			p.waits = append(p.waits, wait{armed: armed, step: step, period: sim.Time(t.Due) - p.out[armed].at, fires: t == p.firing})
 		}
 	}
 }
@@ -96,15 +99,16 @@ func (p *player) retimed(steps []step, later bool) []step {
 	}
 	p.orderFaults(list)
 	p.orderOperations()
-	p.boundWaits(list)
+	optional := p.boundWaits(list)
 	slices.SortFunc(p.causes, func(a, b bound) int { return int(a.to - b.to) })
 	for _, b := range p.causes {
 		b.gap += margin
 		p.times[b.to] = max(p.times[b.to], p.times[b.from]+b.gap)
 		p.after[b.from] = append(p.after[b.from], b)
 	}
-	slices.SortStableFunc(p.deadlines, func(a, b bound) int { return cmp.Compare(a.gap, b.gap) }) // long timers do the most harm
-	for _, b := range p.deadlines {
+	p.rank(p.deadlines)
+	p.rank(optional)
+	for _, b := range append(p.deadlines, optional...) {
 		b.gap += margin
 		p.impose(b)
 	}
@@ -114,6 +118,17 @@ func (p *player) retimed(steps []step, later bool) []step {
 	}
 	slices.SortStableFunc(list, func(a, b step) int { return cmp.Compare(a.at, b.at) })
 	return list
+}
+
+// rank orders deadlines, of which the first win a conflict: mostly those of long timers, which do the most harm.
+func (p *player) rank(deadlines []bound) {
+	for i := range deadlines {
+		j := p.random.intn(i + 1)
+		deadlines[i], deadlines[j] = deadlines[j], deadlines[i]
+	}
+	if !p.random.oneIn(4) {
+		slices.SortStableFunc(deadlines, func(a, b bound) int { return cmp.Compare(a.gap, b.gap) })
+	}
 }
 
 // orderFaults keeps each step on its side of the injected faults, and limited crashes in their order.
@@ -154,38 +169,58 @@ func (p *player) orderOperations() {
 	}
 }
 
-// boundWaits adds the constraints of timers, for the whole ranges of their draws.
-func (p *player) boundWaits(list []step) {
-	for _, w := range p.waits {
+// boundWaits adds the constraints of timers, for the whole ranges of their draws. It returns the deadlines that
+// only spare a pause.
+func (p *player) boundWaits(list []step) (optional []bound) {
+	for i := range p.waits {
+		w := &p.waits[i]
 		least, most := w.period, w.period
-		if d := p.drawOf(&list[w.armed], w); d != nil {
-			least, most = least+sim.Time(d.lo-d.value), most+sim.Time(d.hi-d.value)
+		if w.findDraw(list); w.draw != nil {
+			least += sim.Time((w.draw.lo - w.draw.value) * w.unit)
+			most += sim.Time((w.draw.hi - w.draw.value) * w.unit)
 		}
-		if w.step == none {
-			w.step = int32(len(list))
-		}
-		if w.fires {
+		switch {
+		case w.step == none:
+			optional = append(optional, bound{int32(len(list)), w.armed, -most})
+		case w.fires:
 			p.causes = append(p.causes, bound{w.armed, w.step, least - p.margin()})
-			if most += p.margin(); p.sleeps(p.node(list[w.step].node)) {
-				most += p.most - p.margin()
+			onTime := bound{w.step, w.armed, -most - p.margin()}
+			if p.node(list[w.step].node).pauses {
+				optional = append(optional, onTime)
+				onTime.gap = -most - p.most
 			}
+			p.deadlines = append(p.deadlines, onTime)
+		default:
+			p.deadlines = append(p.deadlines, bound{w.step, w.armed, -most})
 		}
-		p.deadlines = append(p.deadlines, bound{w.step, w.armed, -most})
 	}
+	return optional
 }
 
-// drawOf guesses which draw of a step is, or is a part of, the duration of one of its timers. It may return nil.
-func (p *player) drawOf(s *step, w wait) (part *draw) {
-	for i := len(s.draws) - 1; i >= 0; i-- {
-		switch d := &s.draws[i]; {
-		case !d.duration:
-		case sim.Time(d.value) == w.period:
-			return d
-		case part == nil && (w.period-sim.Time(d.value))%1000 == 0 && d.value%1000 != 0: // the rest is a round number
-			part = d
+// findDraw guesses which draw a timer's period depends on: one of the same value, or a jitter that its step has drawn.
+func (w *wait) findDraw(list []step) {
+	period, armed := int64(w.period), &list[w.armed]
+	for s := armed; ; s = &list[s.previous] {
+		for i := len(s.draws) - 1; i >= 0; i-- {
+			if d := &s.draws[i]; d.duration && d.value == period {
+				w.draw, w.unit = d, 1
+				return
+			}
+		}
+		if s.previous == none || len(s.draws) > 0 || s.node.IsClient() {
+			break
 		}
 	}
-	return part
+	for i := range armed.draws {
+		d, unit := &armed.draws[i], int64(1)
+		if !d.duration && d.hi < 1e5 {
+			unit = 1e6
+		}
+		isTime := d.duration || d.hi >= 9 && armed.node.IsServer()
+		if rest := period - d.value*unit; isTime && rest >= 0 && rest%1e5 == 0 && d.lo == 0 && d.hi*unit <= 4*period {
+			w.draw, w.unit = d, unit
+		}
+	}
 }
 
 // impose adds a deadline and delays steps to meet it, unless that is impossible.
@@ -216,22 +251,23 @@ func (p *player) impose(deadline bound) {
 
 // fitDraws lets each timer that fires be due at the time of its step, and each other one as late as possible.
 func (p *player) fitDraws(list []step) {
-	type change struct {
-		draw  *draw
-		value int64
-	}
-	var changes []change
-	for _, w := range p.waits {
-		d, more := p.drawOf(&list[w.armed], w), int64(unlimited)<<20
+	values := make([]int64, len(p.waits))
+	for i, w := range p.waits {
+		more := int64(p.times[max(w.step, 0)] - p.times[w.armed] - w.period)
+		if w.draw != nil {
+			values[i] = w.draw.hi
+		}
+		if w.draw != nil && w.fires {
+			values[i] = min(values[i], (w.draw.value*w.unit+more)/w.unit)
+			more -= (values[i]-w.draw.value)*w.unit + w.unit - 1
+		}
 		if w.fires {
-			more = int64(p.times[w.step] - p.times[w.armed] - w.period)
-			list[w.step].late = more > 0 && (d == nil || d.value+more > d.hi)
-		}
-		if d != nil {
-			changes = append(changes, change{d, min(d.value+more, d.hi-1)})
+			list[w.step].late = more > 0
 		}
 	}
-	for _, c := range changes {
-		c.draw.value = c.value
+	for i, w := range p.waits { // the wait in which a timer fires is its last
+		if w.draw != nil {
+			w.draw.value = values[i]
+		}
 	}
 }

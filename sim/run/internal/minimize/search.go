@@ -17,9 +17,10 @@ func Search(system System, plan faults.Plan, ask *evidence.Minimize, better func
 	converged := true
 	if s.begin(plan) {
 		converged = s.minimize()
+		s.fewerFaults()
 		s.polish()
 	}
-	return evidence.Minimized{Converged: converged, Runs: s.runs, Spent: s.spent}
+	return evidence.Minimized{Converged: converged, Runs: s.runs}
 }
 
 // A search lowers the cost of a failing schedule.
@@ -59,7 +60,8 @@ func (s *search) begin(plan faults.Plan) bool {
 	}
 	s.limits, s.start, s.base = r.limits, r.start, plan
 	s.base.Faults, s.base.Overrides, s.base.Reseed, s.base.MaxChaos = []faults.Entry{}, nil, nil, 0
-	s.how = How{Chooser: func(sim.Chooser) sim.Chooser { return &s.player }, Direct: s.direct, Haste: 8}
+	s.how = How{Chooser: func(sim.Chooser) sim.Chooser { return &s.player }, Direct: s.direct, Patience: 1}
+	s.skipsMessages = true
 	repeats := func(steps int) bool {
 		for _, calm := range slices.Compact([]bool{true, plan.Calm}) {
 			if s.base.Calm = calm; s.fails(r.steps[:steps], manner{exact: true, limit: unlimited}) {
@@ -76,9 +78,11 @@ func (s *search) begin(plan faults.Plan) bool {
 		return true
 	}
 	s.whole = true
-	for i, steps := range r.phases {
-		if (i == 0 || steps <= before) && repeats(steps) {
-			return true
+	for _, s.losesRest = range []bool{true, false} {
+		for i, steps := range r.phases {
+			if (i == 0 || steps <= before) && repeats(steps) {
+				return true
+			}
 		}
 	}
 	return false
@@ -154,7 +158,7 @@ func (s *search) settle() bool {
 	r, ok := s.confirm(&c)
 	if !ok {
 		s.wary = true
-		s.how.Haste /= 2
+		s.how.Patience = min(2*s.how.Patience, fullPatience)
 		return false
 	}
 	s.best, s.result = c, r
@@ -164,6 +168,10 @@ func (s *search) settle() bool {
 
 // minimize alternates between descents with debts and without. It reports whether it has ended before its budget.
 func (s *search) minimize() bool {
+	// Where single messages cannot be lost, debts would take the place of the partitions that the failure needs.
+	if s.skipsMessages = false; !s.loses && !s.reprice() {
+		s.skipsMessages = true
+	}
 	s.simplify()
 	first := s.current
 	for round, idle := 1, 0; !s.exhausted() && s.spent < s.until/10*9; round++ {
@@ -194,11 +202,19 @@ func (s *search) minimize() bool {
 		if (idle%2 == 1 || s.current.debt > 0) && s.spent < s.until/3*2 { // another descent may end lower
 			s.current = first
 		}
-		if s.fails(s.current.steps, manner{exact: true, limit: unlimited}) { // its debts may weigh more now
-			s.current = s.candidate()
-		}
+		s.skipsMessages = round%2 == 1
+		s.reprice()
 	}
 	return false
+}
+
+// reprice runs the current schedule under rules that have changed, and reports whether it still fails.
+func (s *search) reprice() bool {
+	fails := s.fails(s.current.steps, manner{exact: true, limit: unlimited})
+	if fails {
+		s.current = s.candidate()
+	}
+	return fails
 }
 
 // learnHarm follows a descent that has kept some debts. Later ones pay more for overtaking the same timers.
@@ -213,14 +229,12 @@ func (s *search) learnHarm() {
 // patience is after how many rounds without a gain the search ends. The shorter a result is, the less there is to gain.
 func (s *search) patience() int {
 	switch {
-	case s.result.steps <= 15:
-		return 2
 	case s.result.steps <= 40:
 		return 0
 	case s.result.steps <= 50:
 		return 1
 	}
-	return 6
+	return 3
 }
 
 // anneal tries random changes until so many for each step have gained nothing.
@@ -236,11 +250,14 @@ func (s *search) wander() {
 	m, list := s.anyManner(), s.copy()
 	mutates := true
 	switch {
-	case s.rate >= stepCost && s.current.debt > 0 && r.oneIn(3):
+	case s.rate >= stepCost && s.current.debt > 0 && r.oneIn(4):
 		debt := int32(r.intn(s.current.debt))
 		at, _ := slices.BinarySearchFunc(list, debt+1, func(x step, d int32) int { return int(x.debt - d) })
 		m.strictFrom, m.strictTo = at+1-r.size(at+1), at+r.size(len(list)+1)
 		mutates = r.oneIn(2)
+	case s.current.owed != 0 && r.oneIn(2+30/s.rate):
+		m.strictTimers = r.someOf(s.current.owed)
+		m.hasty, mutates = false, r.oneIn(2)
 	case s.rate == legal && r.oneIn(2):
 		m.strictTo = unlimited
 	}

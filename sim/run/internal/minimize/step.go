@@ -38,7 +38,11 @@ type step struct {
 	source     int32 // the id of the step that sent the message, armed the timer or injected the fault
 	nth        int32 // among like messages of the source; for a crash within the step before, the effect that it precedes
 
-	debt  int32
+	// These say how it has run.
+	previous int32 // the id of its node's step before it
+	overtook int32 // the id of a step whose overdue timer it has preceded
+	debt     int32 // of the run until then
+
 	typ   uint64
 	sent  uint64 // a set of the bits of the messages that it has sent
 	at    sim.Time
@@ -77,7 +81,7 @@ func isDraw(id *sim.Identity, o *sim.Outcomes) bool {
 	return false
 }
 
-// bit stands for the messages of a type to a node.
+// bit stands for the messages of a type to a node, or for its timers of a type.
 func bit(typ uint64, to sim.NodeID) uint64 { return 1 << ((typ + uint64(place(to))*7) % 64) }
 
 // place numbers servers and clients in turn.

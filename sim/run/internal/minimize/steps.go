@@ -109,7 +109,7 @@ func (p *player) reachResume(n *node, s *step) bool {
 func (p *player) catchUp(n *node, s *step) bool {
 	for n.paused {
 		p.resume(n)
-		if !p.strict() {
+		if n.due <= p.now() && !p.strictAt(n) {
 			p.overtake(n)
 		} else if !p.reach(s, 0) {
 			return false
@@ -121,10 +121,11 @@ func (p *player) catchUp(n *node, s *step) bool {
 // overtake charges for a step that precedes overdue timers of its node.
 func (p *player) overtake(n *node) {
 	p.debt++
+	p.owed |= bit(n.timers[n.first].Type, n.id)
 	for i := range n.timers {
 		if t := &n.timers[i]; sim.Time(t.Due) <= p.now() && t != p.firing {
 			p.debt += p.harm[t.Type]
-			p.overtaken = append(p.overtaken, t.Type)
+			p.overtaken, p.overtook = append(p.overtaken, t.Type), get(p.byRecord, int(t.Step))
 			if n.id.IsClient() { // it would have given up its request
 				p.debt += 4
 			}
@@ -141,6 +142,7 @@ func (p *player) deliver(n *node, s *step, i int32, arrival sim.Time) {
 	} else if took := arrival - m.sent; took > p.message.most {
 		p.debt += 1 + times(2*took, p.message.most)
 	}
+	p.noteDelay(m.From, m.To, arrival-m.sent, &p.message)
 	p.noteDelivery(m)
 	m.arrivals[m.taken] = arrival
 	m.taken++
@@ -191,7 +193,7 @@ func (p *player) runTimer(n *node, s *step) {
 		p.kernel.Advance(int64(at))
 		switch {
 		case t == &n.timers[n.first]:
-		case p.strict():
+		case p.strictAt(n):
 			p.fireFirst(n)
 			continue
 		default:
@@ -238,6 +240,7 @@ func (p *player) runSyncEnd(n *node, s *step) {
 func (n *node) syncStart() sim.Time { return max(n.syncs[0].issued, n.freeAt) }
 
 func (p *player) endSync(n *node) {
+	p.noteDelay(uint32(n.id), uint32(n.id), p.now()-n.syncStart(), &p.sync)
 	p.compiler.synced(&n.syncs[0], p.now()-n.syncStart())
 	p.kernel.Handle(&n.syncs[0].Event, false)
 	n.syncs, n.freeAt = slices.Delete(n.syncs, 0, 1), p.now()
