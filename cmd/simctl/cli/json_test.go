@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"distsim/sim/run/account"
 )
 
 // The documents of --json, spelled out: a renamed or added field breaks these.

@@ -196,7 +196,9 @@ func (x *index) journey(r *sim.Record) (notes []string) {
 	if first := x.repeats(r); first != nil && x.number[first.Seq] > 0 {
 		return []string{fmt.Sprintf("a duplicate of step %d", x.number[first.Seq])}
 	}
-	if n := x.number[send.Cause]; n > 0 && n != x.number[r.Seq]-1 {
+	if n := x.number[send.Cause]; n == 0 && x.number[r.Seq] > 1 {
+		notes = append(notes, "sent at "+phrase.Seconds(send.At))
+	} else if n != x.number[r.Seq]-1 {
 		notes = append(notes, fmt.Sprintf("sent in step %d", n))
 	}
 	if x.late(r) {
