@@ -15,8 +15,8 @@ import (
 )
 
 // Check is a property-based test. For each check rapid draws a seed, which has the same run as in [Run]: with
-// [Standard], that includes scenes, rounds, patterns and aimed faults. A failure is shrunk to a short list of explicit
-// faults, and reported like a failing seed. It is saved in testdata/sim/<Test>, and runs first until it passes.
+// [Standard], that includes scenes, rounds, patterns and aimed faults. A failure is shrunk
+// and reported like a failing seed. It is saved in testdata/sim/<Test>, and runs first until it passes.
 //
 // The flag -rapid.checks sets the number of checks, and -rapid.seed which ones; without it, every go test makes
 // different ones. -rapid.shrinktime stands for SIM_SHRINK. With SIM_TIME or SIM_CPU_TIME, rapid goes on for that long.

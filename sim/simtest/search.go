@@ -155,6 +155,7 @@ func (h *search) symptomIn(o *Outcome) (_ hunt.Symptom, found bool) {
 func (f Finding) kind() string { return f.Property + " " + f.Verdict.String() }
 
 // reduced is a failure with a short list of explicit faults, as far as a budget and a limit of wall time allow.
+// It pins no schedule, which would not fit a smaller input.
 func (h *search) reduced(t testing.TB, f *failure, budget, limit time.Duration) *failure {
 	if f.outcome != nil || budget == 0 {
 		return f
