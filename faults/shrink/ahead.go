@@ -18,7 +18,7 @@ type Answer struct {
 // foresee runs plans at once, as many as can, for a first impression of each.
 func (s *searcher) foresee(plans []faults.Plan, limit uint64) {
 	clear(s.ahead)
-	if s.Together == nil || s.over() {
+	if s.Together == nil || s.o.Width == 1 || s.over() {
 		return
 	}
 	var next []faults.Plan
@@ -42,12 +42,13 @@ func aheadKey(p faults.Plan, limit uint64) string { return fmt.Sprint(limit, fin
 
 // glance is a first impression of a plan.
 func (s *searcher) glance(p faults.Plan, limit uint64) (Seen, bool) {
-	a, known := s.ahead[aheadKey(p, limit)]
-	if !known {
-		return s.ask(p, Ask{Quick: s.quick, Records: limit})
+	if len(s.ahead) > 0 { // the key of a long plan is costly
+		if a, known := s.ahead[aheadKey(p, limit)]; known {
+			s.count(a.Seen)
+			return a.Seen, a.Fails
+		}
 	}
-	s.count(a.Seen)
-	return a.Seen, a.Fails
+	return s.ask(p, Ask{Quick: s.quick, Records: limit})
 }
 
 // most is how many records a first impression may have.

@@ -13,7 +13,7 @@ func (s *searcher) sooner() {
 	start := s.best.Plan.Start
 	for s.warped(func(t sim.Time) sim.Time { return min(t, (start+t)/2) }) {
 	}
-	for i := len(instants(&s.best.Plan)) - 1; i > 0; i-- {
+	for i := len(instants(&s.best.Plan)) - 1; i > 0 && !s.over(); i-- {
 		times := instants(&s.best.Plan)
 		if i >= len(times) {
 			continue
@@ -35,7 +35,15 @@ func (s *searcher) sooner() {
 // warped tries the best plan with other instants.
 func (s *searcher) warped(to func(sim.Time) sim.Time) bool {
 	p := warp(s.best.Plan, to)
-	return fingerprint(p) != fingerprint(s.best.Plan) && s.try(p, 0)
+	return !sameTimes(p, s.best.Plan) && s.try(p, 0)
+}
+
+// sameTimes reports whether warp has left a plan as it was.
+func sameTimes(p, q faults.Plan) bool {
+	if !slices.EqualFunc(p.Faults, q.Faults, func(a, b faults.Entry) bool { return a.At == b.At && a.For == b.For }) {
+		return false
+	}
+	return p.Workload == nil || slices.EqualFunc(p.Workload.Calls, q.Workload.Calls, func(a, b faults.Call) bool { return a.At == b.At })
 }
 
 // instants are those that a plan names, from its beginning on.
@@ -85,7 +93,7 @@ func (s *searcher) tidy() {
 	s.seeds = 1
 	for _, to := range []time.Duration{100 * time.Millisecond, 10 * time.Millisecond, time.Millisecond} {
 		round := func(t sim.Time) sim.Time { return (t + sim.Time(to)/2) / sim.Time(to) * sim.Time(to) }
-		if p := warp(s.best.Plan, round); fingerprint(p) == fingerprint(s.best.Plan) || s.try(p, 10) {
+		if p := warp(s.best.Plan, round); sameTimes(p, s.best.Plan) || s.try(p, 10) {
 			return
 		}
 	}
