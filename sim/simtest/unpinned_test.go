@@ -60,12 +60,16 @@ func init() {
 	})
 }
 
-func TestMinimizedPlanOutlivesAnotherTimeout(t *testing.T) {
+func TestUnpinnedPlanOutlivesAnotherTimeout(t *testing.T) {
 	m := newModule(t)
 	m.fails(t, "counter", "SIM_SHRINK=200ms", "the count went back")
 	file := "testdata/sim/TestInChild/" + m.plans(t)[0]
 	small, err := planfile.Read(filepath.Join(m.dir, file))
 	if err != nil {
+		t.Fatal(err)
+	}
+	small.Faults = small.Faults[:0] // the pinned schedule must not survive by luck
+	if err := planfile.Write(filepath.Join(m.dir, file), small); err != nil {
 		t.Fatal(err)
 	}
 	m.fails(t, "counter, slower", "SIM_SHRINK=0", "-small.yaml passes, but the unpinned plan in that file")
