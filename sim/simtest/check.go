@@ -45,10 +45,27 @@ func (h *search) plans(t testing.TB) *rapid.Generator[faults.Plan] {
 		return lists
 	}
 	return rapid.Custom(func(t *rapid.T) (plan faults.Plan) {
+		if h.failing != nil && h.failing.generated {
+			dropList(t, h.failing.plan.Seed)
+		}
 		plan = lists.Draw(t, "list")
 		defer func() { _ = recover() }() // that is how rapid says that its input has ended
 		return seedPlan(seeds().Draw(t, "seed"))
 	})
+}
+
+// dropList replaces an input that rapid is shrinking with the shortest one of a seed. rapid cannot remove faults from
+// a full list at once, and would spend seconds on values that the seed replaces anyway.
+func dropList(t *rapid.T, seed uint64) {
+	const emptyList = 3 // draws: its end, and two for its own seed
+	input := privateField[[]uint64](t, "s", "buf")
+	if input == nil || len(*input) <= emptyList+seedBits {
+		return
+	}
+	*input = make([]uint64, emptyList)
+	for i := range seedBits {
+		*input = append(*input, (seed-1)>>i&1)
+	}
 }
 
 // lists generates plans that list their faults, and reports whether the seeds have scripted faults.
