@@ -7,6 +7,7 @@
 // Some events cannot be left out: a timer fires unless its node is paused, and a fault must end in time. These are the
 // obligations of a run. If all are met, a removed message soon makes some timer fire, and a search gets stuck. So the search
 // first ignores them, and counts each that it misses as a debt. It then raises the price of debts until none is left.
+// Many go away if the steps get other times; see retime.go.
 //
 // A schedule without debts compiles to overrides, pauses, crashes and quotas. Only a plan that fails under the ordinary
 // scheduler, within the fault model, is a result. So a mistake of the player can make a result longer, but not wrong.

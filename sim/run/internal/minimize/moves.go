@@ -26,11 +26,12 @@ type move struct {
 
 var moves = []move{
 	{(*edit).cut, 8, false},
-	{(*edit).splice, 8, false},
-	{(*edit).dropNode, 6, false},
-	{(*edit).dropType, 4, false},
+	{(*edit).splice, 6, false},
+	{(*edit).dropNode, 8, false},
+	{(*edit).dropType, 6, false},
 	{(*edit).dropLeaves, 6, false},
-	{(*edit).calm, 2, false},
+	{(*edit).dropIdle, 10, false},
+	{(*edit).calm, 1, false},
 	{(*edit).changeFault, 2, false},
 	{(*edit).timing, 1, true},
 	{(*edit).postpone, 3, true},
@@ -39,13 +40,13 @@ var moves = []move{
 	{(*edit).rest, 2, true},
 	{(*edit).changeDraw, 2, true},
 	{(*edit).shift, 4, true},
-	{(*edit).insert, 2, true},
+	{(*edit).insert, 1, true},
 	{(*edit).rename, 2, true},
 	{(*edit).rematch, 2, true},
 }
 
 const (
-	heaviestMove = 8
+	heaviestMove = 10
 	longSchedule = 200
 )
 
@@ -156,11 +157,26 @@ func (e *edit) dropType() {
 
 // dropLeaves removes steps none of whose messages are delivered.
 func (e *edit) dropLeaves() {
-	heard, sort := e.ids(), e.random.intn(4)
+	sort := e.random.intn(4)
+	e.dropUnheard(func(x *step) bool {
+		return [...]bool{true, x.typ == e.one.typ, x.node == e.one.node, x.kind == timer}[sort]
+	})
+}
+
+// dropIdle is dropLeaves for the steps of servers that change nothing, or no more than some others do.
+func (e *edit) dropIdle() {
+	var ignored uint64
+	for e.random.oneIn(2) {
+		ignored |= e.list[e.from+e.random.intn(e.to-e.from)].changes
+	}
+	e.dropUnheard(func(x *step) bool { return x.changes&^ignored == 0 && x.node.IsServer() })
+}
+
+func (e *edit) dropUnheard(which func(*step) bool) {
+	heard := e.ids()
 	for i := len(e.list) - 1; i >= e.from; i-- {
 		x := &e.list[i]
-		chosen := [...]bool{true, x.typ == e.one.typ, x.node == e.one.node, x.kind == timer}[sort]
-		if chosen && i < min(e.to, len(e.list)-1) && !heard[x.id+1] && x.kind <= timer {
+		if i < min(e.to, len(e.list)-1) && !heard[x.id+1] && x.kind <= timer && which(x) {
 			*x = skipped
 		} else if x.kind == deliver {
 			heard[x.source+1] = true

@@ -1,6 +1,7 @@
 package minimize
 
 import (
+	"cmp"
 	"slices"
 
 	"distsim/faults"
@@ -29,11 +30,12 @@ type search struct {
 	better func(faults.Plan)
 	until  uint64 // the work at which the running stage ends
 
-	current candidate
-	rate    int  // the price of a debt; at legal, none is accepted
-	lowest  int  // the lowest total at that price
-	gained  int  // the run that has found it
-	wary    bool // the scheduler has refuted the player, so each gain is confirmed
+	current   candidate
+	rate      int  // the price of a debt
+	lowest    int  // the lowest total at that price
+	gained    int  // the run that has found it
+	inspected int  // the length of the schedule whose changes were last read
+	wary      bool // the scheduler has refuted the player, so each gain is confirmed
 
 	pending candidate // the best without debts, if that is not confirmed yet
 	best    candidate // that is confirmed
@@ -45,7 +47,10 @@ type search struct {
 	marks         []bool
 }
 
-const legal = 1000
+const (
+	legal = 1000 // a price at which no debt is accepted
+	heat  = 6    // the median of how much worse a change may make a schedule
+)
 
 func (s *search) exhausted() bool { return s.spent >= s.until || s.ask.Stop != nil && s.ask.Stop() }
 
@@ -94,49 +99,6 @@ func (s *search) restart(c candidate, rate int) {
 	s.lowest, s.gained = s.totalOf(&c), s.runs
 }
 
-// copy returns the current steps, for a change.
-func (s *search) copy() []step {
-	s.buffer = append(s.buffer[:0], s.current.steps...)
-	return s.buffer
-}
-
-// try makes a schedule the current one if it fails, and its total is at most so much more. If only its debts are too
-// many, it tries to get rid of them first.
-func (s *search) try(list []step, m manner, slack int) bool {
-	m.limit = s.totalOf(&s.current) + slack
-	if !s.fails(list, m) {
-		return false
-	}
-	c := s.candidate()
-	if c.debt > 0 && len(c.steps) < longSchedule && (c.cost < s.current.cost-stepCost/2 && c.debt > s.current.debt || s.random.oneIn(4)) {
-		s.repay(&c, m.limit)
-	}
-	if s.totalOf(&c) > m.limit || !s.consider(c) {
-		return false
-	}
-	if s.current = c; s.totalOf(&c) < s.lowest {
-		s.lowest, s.gained = s.totalOf(&c), s.runs
-	}
-	return true
-}
-
-// repay tries to lower the total of the candidate that has just run: by other times, and by meeting all obligations.
-func (s *search) repay(c *candidate, limit int) {
-	if s.fails(s.retimed(c.steps, s.random.oneIn(5)), manner{exact: true, limit: limit}) && s.cost+s.rate*s.debt <= s.totalOf(c) {
-		*c = s.candidate()
-	}
-	if c.debt == 0 || c.cost+stepCost > min(s.best.cost, s.pending.cost) && s.rate < stepCost || !s.random.oneIn(2) {
-		return
-	}
-	m := s.anyManner()
-	m.hasty, m.strictTo, m.limit = false, unlimited, max(limit, min(s.best.cost, s.pending.cost, 4*c.cost))
-	if s.fails(c.steps, m) {
-		if strict := s.candidate(); s.consider(strict) && s.totalOf(&strict) <= s.totalOf(c) {
-			*c = strict
-		}
-	}
-}
-
 // consider keeps a candidate if it is the best one without debts. It reports false if the scheduler refutes it.
 func (s *search) consider(c candidate) bool {
 	if c.debt > 0 || c.cost >= min(s.pending.cost, s.best.cost) {
@@ -166,7 +128,7 @@ func (s *search) settle() bool {
 	return true
 }
 
-// minimize alternates between descents with debts and without. It reports whether it has ended before its budget.
+// minimize repeats descents while they gain. It reports whether it has ended before its budget.
 func (s *search) minimize() bool {
 	// Where single messages cannot be lost, debts would take the place of the partitions that the failure needs.
 	if s.skipsMessages = false; !s.loses && !s.reprice() {
@@ -174,38 +136,70 @@ func (s *search) minimize() bool {
 	}
 	s.simplify()
 	first := s.current
-	for round, idle := 1, 0; !s.exhausted() && s.spent < s.until/10*9; round++ {
+	var descent uint64 // the work of the first
+	for round, idle := 1, 0; s.hasRoom(); round++ {
 		before := s.best.cost
-		s.restart(s.current, 2)
-		s.within(60, func() { s.anneal(5) })
-		for rate := 2*s.rate + 1; rate < 100 && s.current.debt > 0; rate *= 2 {
-			s.restart(s.current, rate)
-			s.within(30, func() { s.anneal(4) })
-		}
-		if s.current.debt > 0 {
-			s.learnHarm()
-		}
-		if s.settle(); s.current.debt > 0 && s.best.cost < min(before, 3*s.current.cost) {
-			s.current = s.best
-		}
-		if s.current.debt == 0 {
-			s.restart(s.current, legal)
-			s.anneal(10)
-		}
-		s.settle()
+		s.descend(min(2*round, 4))
+		descent = cmp.Or(descent, s.spent)
 		if idle++; s.best.cost < before-before/20 {
 			idle = 0
 		}
 		if s.best.steps != nil && idle >= s.patience() {
 			return true
 		}
-		if (idle%2 == 1 || s.current.debt > 0) && s.spent < s.until/3*2 { // another descent may end lower
+		if (idle%2 == 1 || s.current.debt > 0) && s.spent+descent*3/2 < s.until { // another path may end lower
 			s.current = first
 		}
 		s.skipsMessages = round%2 == 1
 		s.reprice()
 	}
 	return false
+}
+
+// descend shortens the current schedule while debts are cheap, raises their price, and goes on without any.
+func (s *search) descend(cheap int) {
+	const dear = 100
+	before := s.best.cost
+	s.restart(s.current, cheap)
+	s.within(60, func() { s.anneal(5) })
+	for rate := stepCost / 2; rate < dear && s.current.debt > 0; rate *= 2 {
+		s.restart(s.current, rate)
+		s.within(30, func() { s.anneal(4) })
+	}
+	if s.current.debt > 0 {
+		s.learnHarm()
+		s.within(50, s.force)
+	}
+	if s.settle(); s.current.debt > 0 && s.best.cost < min(before, 3*s.current.cost) {
+		s.current = s.best
+	}
+	if s.current.debt == 0 {
+		s.restart(s.current, legal)
+		s.anneal(10)
+	}
+	s.settle()
+}
+
+// force runs neighbours of a schedule whose debts cannot be repaid with all obligations met, until one of them fails.
+// It may be much longer.
+func (s *search) force() {
+	const tries = 600
+	limit := 3 * s.current.cost
+	for i := 0; i < tries && min(s.best.cost, s.pending.cost) > limit/3*2 && !s.exhausted(); i++ {
+		m := s.anyManner()
+		list := s.mutate(s.copy(), &m)
+		unset(list, func(x *step) *bool { return &x.quits })
+		m.exact, m.novel, m.quit, m.strictTo, m.limit = false, s.random.oneIn(2), false, unlimited, limit
+		m.tail = s.random.intn(len(list) + 1)
+		if s.fails(list, m) {
+			s.consider(s.candidate())
+		}
+	}
+}
+
+// hasRoom reports whether another round begins. The second half of the budget is for a search without a readable result.
+func (s *search) hasRoom() bool {
+	return !s.exhausted() && (s.spent < s.until/2 || s.best.cost > 100*stepCost && s.spent < s.until/10*9)
 }
 
 // reprice runs the current schedule under rules that have changed, and reports whether it still fails.
@@ -235,70 +229,6 @@ func (s *search) patience() int {
 		return 1
 	}
 	return 3
-}
-
-// anneal tries random changes until so many for each step have gained nothing.
-func (s *search) anneal(patience int) {
-	for !s.exhausted() && s.runs-s.gained < patience*len(s.current.steps) {
-		s.wander()
-	}
-}
-
-// wander tries a random change, and keeps it if it costs no more, or little more.
-func (s *search) wander() {
-	r := &s.random
-	m, list := s.anyManner(), s.copy()
-	mutates := true
-	switch {
-	case s.rate >= stepCost && s.current.debt > 0 && r.oneIn(4):
-		debt := int32(r.intn(s.current.debt))
-		at, _ := slices.BinarySearchFunc(list, debt+1, func(x step, d int32) int { return int(x.debt - d) })
-		m.strictFrom, m.strictTo = at+1-r.size(at+1), at+r.size(len(list)+1)
-		mutates = r.oneIn(2)
-	case s.current.owed != 0 && r.oneIn(2+30/s.rate):
-		m.strictTimers = r.someOf(s.current.owed)
-		m.hasty, mutates = false, r.oneIn(2)
-	case s.rate == legal && r.oneIn(2):
-		m.strictTo = unlimited
-	}
-	if mutates {
-		list = s.propose(&m)
-	}
-	s.try(list, m, min(r.exponential(6), s.lowest*3/2-s.totalOf(&s.current)))
-}
-
-// propose applies some moves to the current steps. The longer those are, and the more recent the last gain, the more
-// it must remove to be worth a run.
-func (s *search) propose(m *manner) (list []step) {
-	n := len(s.current.steps)
-	least := (n - 60) / (4 + (s.runs-s.gained)/2)
-	for range 8 {
-		list = s.mutate(s.copy(), m)
-		for s.random.oneIn(4) {
-			list = s.mutate(list, m)
-		}
-		if least <= 0 || n-len(list) >= least {
-			break
-		}
-	}
-	return list
-}
-
-func (s *search) anyManner() manner {
-	r := &s.random
-	m := manner{
-		exact:  r.oneIn(4),
-		hasty:  r.oneIn(3 + len(s.current.steps)/100),
-		wild:   r.oneIn(2),
-		drive:  r.oneIn(2),
-		novel:  r.oneIn(4),
-		redraw: r.oneIn(2),
-		quit:   !r.oneIn(4),
-	}
-	if r.oneIn(2) && (!s.whole || r.oneIn(4)) {
-		m.tail = r.size(60)
-	}
-	return m
 }
 
 // within gives a stage a share of the remaining budget.

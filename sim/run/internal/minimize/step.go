@@ -39,9 +39,10 @@ type step struct {
 	nth        int32 // among like messages of the source; for a crash within the step before, the effect that it precedes
 
 	// These say how it has run.
-	previous int32 // the id of its node's step before it
-	overtook int32 // the id of a step whose overdue timer it has preceded
-	debt     int32 // of the run until then
+	changes  uint64 // a set of the bits of the fields that it has changed, when that was last looked at
+	previous int32  // the id of its node's step before it
+	overtook int32  // the id of a step whose overdue timer it has preceded
+	debt     int32  // of the run until then
 
 	typ   uint64
 	sent  uint64 // a set of the bits of the messages that it has sent
@@ -58,27 +59,6 @@ type fault struct {
 	forever bool // it had no end in the failing plan
 	lasting bool // the model does not bound its length
 	stops   bool // its nodes count as down
-}
-
-// A draw is a random decision within a step.
-type draw struct {
-	name          string
-	value, lo, hi int64
-	purpose       sim.Purpose
-	duration      bool
-}
-
-// isDraw reports whether a decision belongs to a step. The schedule itself decides on the times and fates of messages and syncs.
-func isDraw(id *sim.Identity, o *sim.Outcomes) bool {
-	switch id.Purpose {
-	case sim.ForValue:
-		return id.Subject == sim.OfNode
-	case sim.ForKept, sim.ForTorn:
-		return true
-	case sim.ForFailure, sim.ForPhantom, sim.ForMisdirect:
-		return o.PPM > 0
-	}
-	return false
 }
 
 // bit stands for the messages of a type to a node, or for its timers of a type.

@@ -118,6 +118,9 @@ func (p *player) catchUp(n *node, s *step) bool {
 	return true
 }
 
+// clientDebt is added for a timer of a client, since such a debt can rarely be repaid.
+const clientDebt = 7
+
 // overtake charges for a step that precedes overdue timers of its node.
 func (p *player) overtake(n *node) {
 	p.debt++
@@ -127,7 +130,7 @@ func (p *player) overtake(n *node) {
 			p.debt += p.harm[t.Type]
 			p.overtaken, p.overtook = append(p.overtaken, t.Type), get(p.byRecord, int(t.Step))
 			if n.id.IsClient() { // it would have given up its request
-				p.debt += 4
+				p.debt += clientDebt
 			}
 		}
 	}

@@ -1,0 +1,92 @@
+package minimize
+
+import (
+	"slices"
+
+	"distsim/faults"
+)
+
+// tiny is up to how many steps a fault weighs more than a step.
+const tiny = 20
+
+// fewerFaults lowers the number of losses, delays and pauses of the best schedule.
+func (s *search) fewerFaults() {
+	if s.settle(); s.best.steps == nil || len(s.best.steps) > longSchedule {
+		return
+	}
+	patience := 5
+	if s.faultPrice = 1; s.result.steps <= tiny {
+		s.faultPrice, patience = faultCost, 60
+	}
+	if !s.fails(s.best.steps, s.best.replay()) {
+		return
+	}
+	if s.cost == s.best.cost {
+		patience /= 5
+	}
+	s.best.cost = s.cost
+	s.until = s.spent + s.ask.Budget/10
+	s.restart(s.best, legal)
+	s.anneal(patience)
+}
+
+// polish gives the best schedule the usual latencies, and removes from its plan what makes it no shorter.
+func (s *search) polish() {
+	if s.settle(); s.best.steps == nil {
+		return
+	}
+	s.until = s.spent + s.ask.Budget/20
+	for _, m := range []manner{{usual: true, hasty: true}, {usual: true}} {
+		m.exact, m.strictTo, m.limit = true, unlimited, s.best.cost
+		if s.exhausted() || !s.fails(s.best.steps, m) || s.debt > 0 {
+			continue
+		}
+		c := s.candidate()
+		if r, ok := s.confirm(&c); ok && r.steps <= s.result.steps {
+			s.result = r
+			break
+		}
+	}
+	s.until = min(s.until, s.spent+s.spent/2)
+	for i := len(s.result.plan.Faults) - 1; i >= 0 && !s.exhausted(); i-- {
+		// Another fault may be what lets an override happen, and what repairs its damage.
+		if plan := s.result.plan.Clone(); plan.Faults[i].Fault.Kind() == "pause" {
+			plan.Faults = slices.Delete(plan.Faults, i, i+1)
+			s.accept(plan)
+		}
+	}
+	prune(s, func(p *faults.Plan) *[]faults.Override { return &p.Overrides })
+	if s.result.plan.Workload != nil {
+		prune(s, func(p *faults.Plan) *[]faults.Call { return &p.Workload.Calls })
+	}
+	s.better(s.result.plan)
+}
+
+// prune removes the elements of one of the result's lists that its failure does not need, the last ones first.
+func prune[T any](s *search, list func(*faults.Plan) *[]T) {
+	end := len(*list(&s.result.plan))
+	for size := end; end > 0 && !s.exhausted(); {
+		size = min(size, end)
+		plan := s.result.plan.Clone()
+		*list(&plan) = slices.Delete(*list(&plan), end-size, end)
+		switch {
+		case s.accept(plan):
+			end -= size
+			size *= 2
+		case size == 1:
+			end--
+		default:
+			size = 1
+		}
+	}
+}
+
+// accept makes a plan the result if it fails after no more steps.
+func (s *search) accept(plan faults.Plan) bool {
+	r, fails := s.measure(plan)
+	if !fails || r.steps > s.result.steps {
+		return false
+	}
+	s.result = r
+	return true
+}
