@@ -42,7 +42,7 @@ func TestSweepFromAnotherModule(t *testing.T) {
 		t.Errorf("found with %q, replayed with %q", a, b)
 	}
 	contains(t, app.mustRun(t, submatch(t, found, `lines: +(.*)`)), "compiling with probes", "Unusual steps")
-	app.continues(t, "go test ./store", "needed: yes = removing the event makes the run pass")
+	app.continues(t, "go test ./store", "The run passes without the crash in step ")
 
 	app.write(t, "careful")
 	contains(t, app.mustRun(t, replay), ".yaml passes now", "seed 22: PASS", "crash: {target: ") // without -v
