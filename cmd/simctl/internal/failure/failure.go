@@ -181,7 +181,10 @@ func (r *Report) steps(ctx context.Context) analysis.Options {
 func (r *Report) shrink(search analysis.Search, bounds reduce.Options) (*triage.Failure, error) {
 	if bar := r.Asked.Progress; bar != nil {
 		defer bar.Stop()
-		bounds.Better = func(p faults.Plan, s shrink.Seen, _ int) { bar.Better((&shrink.Found{Plan: p, Seen: s}).Size()) }
+		bounds.Better = func(p faults.Plan, s shrink.Seen, _ int) {
+			p.Overrides = nil // most only order the steps, and are no faults
+			bar.Better((&shrink.Found{Plan: p, Seen: s}).Size())
+		}
 		bounds.Stop = func() bool {
 			bar.Tick()
 			return r.Asked.Search.Stop()
