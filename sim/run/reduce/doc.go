@@ -8,7 +8,12 @@
 // one did, and within the first run's Bounds; if the property had to hold in the first run, it has to
 // with the small plan's parameters; and the same run gives the same plan, unless the search was stopped.
 //
+// [Minimize] looks for few steps in place of few faults, and keeps the same promises. It is what go test and simctl use.
+//
 // # Design
+//
+// Minimize edits the schedule itself; see sim/run/internal/minimize. It uses Reduce for smaller worlds, and as another start
+// for a schedule that stays long.
 //
 // Scenes are shrunk as scenes. Removing one of a hundred faults shifts all later events, and the failure is gone. So
 // shrinking first plays a few of the scenes at the start of runs with other seeds, and removes single faults from a short
@@ -28,6 +33,8 @@
 //   - In a go test with a fault model, no fault becomes shorter than Faults.Least (by default 300ms), unless the test can
 //     generate such a fault or the failing run has one.
 //   - Faults that no model covers, as with Config.Script alone, are removed or left unchanged.
+//   - A minimized schedule loses single messages only if the model or the network has loss. It ends no client in the middle
+//     of its workload if that leaves work undone in a run without faults.
 //   - If the scenario's NeverChosen reports an operation, the plan keeps the clients' own code.
 //
 // simctl fixed perturbs a plan within the same bounds, but also moves a script as a whole. If the original plan passes, and
