@@ -38,3 +38,13 @@ func (m Model) Delays(net sim.NetConfig, disk sim.DiskConfig) kernel.Delays {
 	sync := min(most, m.longest(sim.Identity{Subject: sim.OfSync, Purpose: sim.ForLatency}))
 	return kernel.Delays{Message: net.Latency.Max() + message, Sync: disk.Sync.Max() + sync}
 }
+
+// byName is the entry with the nodes that its symbolic targets have meant, so that it waits for no role.
+func (e Entry) byName() Entry {
+	e.Fault = e.Fault.Fields(aims(func(t *Target) {
+		if len(t.Was) > 0 {
+			*t = On(t.Was...)
+		}
+	}))
+	return e
+}

@@ -9,6 +9,7 @@ import (
 	"distsim/internal/evidence"
 	"distsim/internal/semantics"
 	"distsim/sim/run"
+	"distsim/sim/run/internal/values"
 )
 
 // Subject is a system whose plans can run.
@@ -60,7 +61,9 @@ func (s Subject) BriefFor(failing *run.Result) Subject {
 	}
 	whole := s.Run
 	s.Run = func(plan faults.Plan, o run.Options) (*run.Result, error) {
-		o.Brief, o.Shortcuts = o.Brief || !failing.WentOn, shortcuts
+		if _, repeats := o.Observer.(*values.Reader); !repeats { // that run must have the failing one's hash
+			o.Brief, o.Shortcuts = o.Brief || !failing.WentOn, shortcuts
+		}
 		return whole(plan, o)
 	}
 	return s

@@ -83,7 +83,8 @@ func (s *search) try(list []step, m manner, slack int) bool {
 		return false
 	}
 	c := s.candidate()
-	if c.debt > 0 && len(c.steps) < longSchedule && (c.cost < s.current.cost-stepCost/2 && c.debt > s.current.debt || s.random.oneIn(4)) {
+	borrows := c.cost < s.current.cost-stepCost/2 && c.debt > s.current.debt
+	if len(c.steps) < longSchedule && (borrows || s.random.oneIn(4) && (c.debt > 0 || s.random.oneIn(4))) {
 		s.repay(&c, m.limit)
 	}
 	if s.totalOf(&c) > m.limit || !s.consider(c) {

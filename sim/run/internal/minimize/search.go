@@ -220,9 +220,11 @@ func (s *search) learnHarm() {
 	}
 }
 
-// patience is after how many rounds without a gain the search ends. The shorter a result is, the less there is to gain.
+// patience is after how many rounds without a gain the search ends.
 func (s *search) patience() int {
 	switch {
+	case s.result.steps <= tiny: // rounds cost next to nothing
+		return 2
 	case s.result.steps <= 40:
 		return 0
 	case s.result.steps <= 50:
