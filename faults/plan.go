@@ -58,6 +58,7 @@ type Plan struct {
 	MinChaos time.Duration
 
 	// MaxChaos is how long the fault phase lasts at most, unless MinChaos is longer. Zero leaves that to the system.
+	// The recovery phase gets the time that is left, so no work has less of it.
 	MaxChaos time.Duration
 
 	// Comments are written into a file beside the faults and overrides that print as their keys. They have no

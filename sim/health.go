@@ -3,6 +3,8 @@ package sim
 import (
 	"cmp"
 	"slices"
+
+	"distsim/internal/semantics"
 )
 
 // health remembers when disturbances ended. It is not part of the trace.
@@ -105,6 +107,9 @@ func (w *World) noteMissed(a, b NodeID, t Time) {
 
 // noteChosen notes a chosenFault.
 func (w *World) noteChosen(from, to NodeID, until Time) {
+	if !w.startup.Rules.Has(semantics.OverriddenHealth) {
+		return
+	}
 	for i := range w.health.chosen {
 		if f := &w.health.chosen[i]; f.from == from && f.to == to {
 			f.until = max(f.until, until)

@@ -59,9 +59,6 @@ type Result struct {
 	Unfinished shrunk.Unfinished
 }
 
-// ranksWhole decides whether a text that lists every step also has the unusual steps.
-const ranksWhole = true
-
 // Run analyzes a failed run. If the counterexample runs but cannot be explained, it returns that with the error.
 func Run(s reduce.Subject, failed *run.Result, o Options) (*Result, error) {
 	if failed.Guests.Any() && o.Paced != nil {
@@ -101,7 +98,8 @@ func Run(s reduce.Subject, failed *run.Result, o Options) (*Result, error) {
 		return r, err
 	}
 	cutShort := o.Stop()
-	o.Rank = o.Rank && (ranksWhole || !r.Why.Account.Whole() || !o.TextOnly || o.Lines)
+	// A text that lists every step gains nothing from the unusual ones; see testdata/results/every-step.md.
+	o.Rank = o.Rank && (!r.Why.Account.Whole() || !o.TextOnly || o.Lines)
 	r.rank(s, o)
 	if certifyLast && !o.Stop() {
 		steps.Explain, steps.Certify = false, true

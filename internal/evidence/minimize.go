@@ -12,7 +12,7 @@ type Minimize struct {
 	Budget    uint64                   // in trace records
 	Salt      uint64                   // selects the random choices of the search
 	Least     map[string]time.Duration // as in faults.Bounds
-	Finish    []uint32                 // the clients that may get no quota
+	NoQuotas  bool                     // no client may get a quota
 	AllOrNone bool                     // no client may get a quota other than 0
 
 	// These do not reach another process, and may be nil.

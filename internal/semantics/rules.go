@@ -499,4 +499,9 @@ const (
 	//  - before: up to the longest `delay`
 	//  - since: also up to the longest `straggler`, or `hold` of a FIFO link
 	LongLatencies Rule = 5
+
+	// OverriddenHealth: a link or a disk on which an override loses or delays something
+	//  - before: is healthy, for the invariants that ask
+	//  - since: is not
+	OverriddenHealth Rule = 5
 )

@@ -47,6 +47,9 @@ type candidates struct {
 	kind    string // of the anomaly of the first run
 }
 
+// stackWork is what the stack of a panic costs, in records.
+const stackWork = 1000
+
 // run implements minimize.System.
 func (c *candidates) run(plan *faults.Plan, how *minimize.How) (v minimize.Verdict) {
 	t, property := &c.attempt, c.ask.Property
@@ -65,6 +68,9 @@ func (c *candidates) run(plan *faults.Plan, how *minimize.How) (v minimize.Verdi
 		return v
 	}
 	v.Work = t.world.Trace().Len + t.result.CheckerWork
+	if violated(t.world, "panic") {
+		v.Work += stackWork
+	}
 	f := c.finding()
 	if f == nil || t.result.OutsideModel != nil || t.overridesOutside() != nil {
 		return v

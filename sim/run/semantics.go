@@ -4,8 +4,10 @@ import (
 	"slices"
 
 	"distsim/checker"
+	"distsim/faults"
 	"distsim/internal/schedule"
 	"distsim/internal/semantics"
+	"distsim/sim"
 )
 
 // recordSemantics names the semantics in the result's plan, if the first ones could give another run, and the file
@@ -13,8 +15,8 @@ import (
 func (t *attempt) recordSemantics(r *Result) {
 	mounts := r.Guests.Any() || t.settings.MountsHandlers
 	lateRest := t.setup.Rest != nil && t.setup.Rest.NoDeadline
-	longLatency := t.overrides != nil && r.OutsideModel == nil && t.overrides.OutsideModel(t.model) != nil
-	if !t.rules.AreFirst() && (mounts || t.system.Audit != nil || lateRest || longLatency) {
+	disturbs := func(o faults.Override) bool { return o.ID.Purpose == sim.ForLoss || o.ID.Purpose == sim.ForLatency }
+	if !t.rules.AreFirst() && (mounts || t.system.Audit != nil || lateRest || slices.ContainsFunc(t.plan.Overrides, disturbs)) {
 		r.Plan.Semantics = t.rules.Version()
 	}
 	if mounts {

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"distsim/checker"
+	"distsim/internal/evidence"
 	"distsim/sim"
 	"distsim/sim/run/remote"
 )
@@ -39,6 +40,24 @@ func (r *runner) failsTest(t testing.TB, a attempt, f func() (exited bool)) (fai
 	failed = watched.Failed() != before
 	skipped = exited && !failed && (t.Skipped() || r.root.Skipped())
 	return failed || exited && !skipped, skipped
+}
+
+// failsInSearch runs a search of schedules until the test fails itself, and reports whether it has. The search
+// passes through schedules that cannot happen, so that failure is taken back.
+func (r *runner) failsInSearch(t testing.TB, ask *evidence.Minimize, search func()) bool {
+	t.Helper()
+	hadFailed := t.Failed()
+	failed, _ := r.failsTest(t, attempt{parallel: r.cfg.Parallel}, func() (exited bool) {
+		stop, rootHadFailed := ask.Stop, r.root.Failed()
+		ask.Stop = func() bool { return stop != nil && stop() || !r.cfg.Parallel && r.root.Failed() != rootHadFailed }
+		search()
+		return false
+	})
+	if failed && (hadFailed || forgetFailure(t)) {
+		logf(t, "simtest: ignore the message above: shrinking tried a schedule that may be impossible. It now removes only faults. "+
+			"For a shorter counterexample, use sim.Assert or panic in place of t.Error and t.Fatal.")
+	}
+	return failed
 }
 
 // forgetFailure clears the flag of a failed test, and reports whether it could. Package testing has no other way to

@@ -240,7 +240,15 @@ func (s site) unfinished(left *shrunk.Unfinished, file string) (lines, command s
 
 // subject is the test as triage runs it. A Config.System with sizes, such as a scenario, is tried in smaller worlds too.
 func (r *runner) subject(t testing.TB) reduce.Subject {
-	return reduce.Subject{Sizes: r.cfg.sizes(), Run: func(plan faults.Plan, opt run.Options) (*run.Result, error) { return r.candidate(t, plan, opt) }}
+	asserts := false // the test has failed itself in a search of schedules
+	return reduce.Subject{Sizes: r.cfg.sizes(), Run: func(plan faults.Plan, opt run.Options) (result *run.Result, err error) {
+		if opt.Shortcuts.Minimize == nil || asserts {
+			opt.Shortcuts.Minimize = nil
+			return r.candidate(t, plan, opt)
+		}
+		asserts = r.failsInSearch(t, opt.Shortcuts.Minimize, func() { result, err = r.candidate(t, plan, opt) })
+		return result, err
+	}}
 }
 
 // sizes are those of Config.System; nil if it has none.

@@ -87,7 +87,7 @@ func simArrows() []Arrow {
 	return []Arrow{
 		{history, []string{"std", history},
 			"a history is data that any checker can read"},
-		{"distsim/sim", []string{"std", "distsim/sim/history", role, hosted, volume, guests, kernel, startup, names, advice, evidence, display},
+		{"distsim/sim", []string{"std", "distsim/sim/history", role, hosted, volume, guests, kernel, startup, names, advice, evidence, display, semantics},
 			"the kernel knows no protocol, fault or checker"},
 		{volume, []string{"std", guests, semantics},
 			"the kernel imports it"},

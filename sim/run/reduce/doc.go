@@ -33,8 +33,8 @@
 //   - In a go test with a fault model, no fault becomes shorter than Faults.Least (by default 300ms), unless the test can
 //     generate such a fault or the failing run has one.
 //   - Faults that no model covers, as with Config.Script alone, are removed or left unchanged.
-//   - A minimized schedule loses single messages only if the model or the network has loss. It ends no client in the middle
-//     of its workload if that leaves work undone in a run without faults.
+//   - A minimized schedule loses single messages only if the model or the network has loss. It has no quotas that leave
+//     work undone in a run without faults.
 //   - If the scenario's NeverChosen reports an operation, the plan keeps the clients' own code.
 //
 // simctl fixed perturbs a plan within the same bounds, but also moves a script as a whole. If the original plan passes, and

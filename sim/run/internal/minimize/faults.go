@@ -153,6 +153,24 @@ func (p *player) endInjection(x *injection) kernel.Heal {
 	return heal
 }
 
+// outlastFaults lets time pass until the crashes and the injected faults may end.
+func (p *player) outlastFaults() {
+	var end sim.Time
+	for i := range p.all {
+		if n := &p.all[i]; n.crashed {
+			end = max(end, n.since+p.downtime)
+		}
+	}
+	for i := range p.injected {
+		if x := &p.injected[i]; x.heal != nil {
+			end = max(end, x.since+p.leastOf(x))
+		}
+	}
+	if end > p.now() {
+		p.reach(&step{}, end)
+	}
+}
+
 // finish ends all faults right after the last step. With release, the scheduler then goes on.
 func (p *player) finish(release bool) {
 	p.chargeLosses()

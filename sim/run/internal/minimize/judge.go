@@ -18,10 +18,11 @@ type judge struct {
 	how   How
 	base  faults.Plan // the failing plan without its faults
 	start sim.Time    // of the fault phase
-	first Verdict
 
 	// whole says that the failure needs the phases after the schedule, which the ordinary scheduler runs.
 	whole bool
+
+	endsFaults bool // the fault phase ends with the schedule
 
 	last  uint64 // the record with which the schedule has ended
 	spent uint64
@@ -75,15 +76,20 @@ func (j *judge) direct(s Stage) (goOn bool) {
 		}
 	}()
 	j.play(s)
+	if j.whole {
+		j.outlastFaults()
+	}
 	j.how.Unjudged = j.cost > j.limit && (j.whole || j.pos < len(j.list))
 	return j.whole && !j.over()
 }
 
-// endFaultPhase lets a plan's fault phase last until now. A check of the final state may rely on the rest of it.
+// endFaultPhase lets a plan's fault phase last until now, and until each fault has had its least length.
 func (j *judge) endFaultPhase(p *faults.Plan) {
-	p.MinChaos = time.Duration(j.now() - j.start)
-	mayQuit := !j.allOrNone && !slices.ContainsFunc(j.nodes, func(n nodeLimits) bool { return n.id.IsClient() && !n.quotas })
-	if j.whole && !j.first.OfEnd && (mayQuit || j.ask.Property == faults.ProgressProperty) {
+	end := j.now()
+	for _, e := range j.entries {
+		end = max(end, e.At+sim.Time(e.For))
+	}
+	if p.MinChaos = time.Duration(end - j.start); j.endsFaults {
 		p.MaxChaos = p.MinChaos
 	}
 }

@@ -2,7 +2,6 @@ package minimize
 
 import (
 	"cmp"
-	"slices"
 	"time"
 
 	"distsim/faults"
@@ -22,6 +21,7 @@ type limits struct {
 	message, sync        span
 	leastPause, downtime sim.Time
 	fifo                 bool
+	needsWeather         bool // only the network itself loses or duplicates, which it does not in a calm run
 	allOrNone            bool // as in evidence.Minimize
 	loses, duplicates    bool // single messages
 	nodes                []nodeLimits
@@ -41,16 +41,18 @@ func limitsOf(s Stage, ask *evidence.Minimize) *limits {
 	delays := m.Delays(s.Net, s.Disk)
 	l := &limits{
 		model: m, least: ask.Least,
-		most:       sim.Time(cmp.Or(max(m.Most, m.Long, m.Least), 3*time.Second)),
-		message:    spanOf(s.Net.Latency, delays.Message),
-		sync:       spanOf(s.Disk.Sync, delays.Sync),
-		leastPause: sim.Time(ask.Least["pause"]),
-		downtime:   sim.Time(max(ask.Least["crash"], m.MinDowntime)),
-		allOrNone:  ask.AllOrNone,
-		fifo:       s.Net.FIFO,
-		loses:      !s.Net.FIFO && (s.Net.Loss > 0 || m.Allows("loss")),
-		duplicates: !s.Net.FIFO && (s.Net.Duplicate > 0 || m.Allows("duplicate")),
+		most:         sim.Time(cmp.Or(max(m.Most, m.Long, m.Least), 3*time.Second)),
+		message:      spanOf(s.Net.Latency, delays.Message),
+		sync:         spanOf(s.Disk.Sync, delays.Sync),
+		leastPause:   sim.Time(ask.Least["pause"]),
+		downtime:     sim.Time(max(ask.Least["crash"], m.MinDowntime)),
+		needsWeather: s.Net.Loss > 0 && !m.Allows("loss") || s.Net.Duplicate > 0 && !m.Allows("duplicate"),
+		allOrNone:    ask.AllOrNone,
+		fifo:         s.Net.FIFO,
+		loses:        !s.Net.FIFO && (s.Net.Loss > 0 || m.Allows("loss")),
+		duplicates:   !s.Net.FIFO && (s.Net.Duplicate > 0 || m.Allows("duplicate")),
 	}
+	state := s.World.Internals().State()
 	for _, id := range append(s.World.Servers(), s.World.Clients()...) {
 		pause := faults.Pause{Target: faults.On(id)}
 		l.nodes = append(l.nodes, nodeLimits{
@@ -58,7 +60,7 @@ func limitsOf(s Stage, ask *evidence.Minimize) *limits {
 			pause:   pause,
 			pauses:  allows(&m, pause, 0),
 			crashes: allows(&m, faults.Crash{Target: faults.On(id), Model: m.CrashModels[0]}, 0),
-			quotas:  id.IsClient() && uint32(id) != s.World.Internals().State().Client && s.Plan.Workload == nil && !slices.Contains(ask.Finish, uint32(id)),
+			quotas:  id.IsClient() && uint32(id) != state.Client && uint32(id) != state.Probe && s.Plan.Workload == nil && !ask.NoQuotas,
 		})
 	}
 	return l

@@ -66,6 +66,8 @@ var examples = []example{
 	{"a drifting clock", noMargin, "backed", kinds("clock_drift pause loss partition"), nil, 6, "clock_drift"},
 	{"an audit", noSync, "audited", kinds("crash pause loss"), nil, 9, "max_chaos"},
 	{"work that stays open", noRetry, run.RestProperty, kinds("pause loss partition"), nil, 4, "lost: true"},
+	{"a lossy network", noRetry, run.RestProperty, kinds("pause"), func(s *run.System) { s.World.Net.Loss = 50_000 }, 4, "lost: true"},
+	{"an audit after a long downtime", noSync, "audited", kinds("crash pause loss"), func(s *run.System) { s.Model.MinDowntime = 300 * ms }, 12, "max_chaos: 3"},
 	{"a stall", noRetry, faults.ProgressProperty, kinds("pause loss partition"), nil, 4, "lost: true"},
 }
 
@@ -191,6 +193,11 @@ func TestLinkIsNotHealthyUnderOverrides(t *testing.T) {
 		{override(sim.ForLatency, sim.Value, int64(500*ms)), 530 * ms, 570 * ms},
 		{override(sim.ForLatency, sim.Value, int64(6*ms)), 0, 0},
 	} {
+		c.plan.Semantics = semantics.OverriddenHealth.Before()
+		if since := mustRun(t, system(correct, "kept"), c.plan, nil).World.HealthySince(primary, backup); since != 0 {
+			t.Errorf("%v: an older plan has a healthy link only since %v", c.plan.Overrides, since)
+		}
+		c.plan.Semantics = semantics.OverriddenHealth.Since()
 		w := mustRun(t, system(correct, "kept"), c.plan, nil).World
 		if since := time.Duration(w.HealthySince(primary, backup)); since < c.least || since > c.most || w.HealthySince(primary, sim.Server(3)) != 0 {
 			t.Errorf("%v: healthy since %v, want %v … %v, on that link only", c.plan.Overrides, since, c.least, c.most)
@@ -201,8 +208,10 @@ func TestLinkIsNotHealthyUnderOverrides(t *testing.T) {
 func TestMaxChaosEndsTheFaultPhase(t *testing.T) {
 	for least, want := range map[time.Duration]time.Duration{0: 100 * ms, 300 * ms: 300 * ms} {
 		plan := faults.Plan{Version: faults.Version, Seed: 1, MinChaos: least, MaxChaos: 100 * ms}
-		if got := mustRun(t, system(correct, "kept"), plan, nil).Phases[0].To; got != sim.Time(want) {
-			t.Errorf("with min_chaos %v it ends at %v, want %v", least, got, want)
+		s := system(correct, "kept")
+		s.Quiet = ms
+		if r := mustRun(t, s, plan, nil); r.Phases[0].To != sim.Time(want) || r.History.OK != 60 {
+			t.Errorf("with min_chaos %v: got %v and %+v, want its end at %v, and all operations", least, r.Phases, r.History, want)
 		}
 	}
 }

@@ -60,7 +60,7 @@ func (s *search) totalOf(c *candidate) int { return c.cost + s.rate*c.debt }
 func (s *search) begin(plan faults.Plan) bool {
 	plan.Expect = nil
 	r, v := record(s.system, &plan, s.ask)
-	if s.first = s.count(v); !v.Fails || r.world == nil {
+	if s.count(v); !v.Fails || r.world == nil {
 		return false
 	}
 	s.limits, s.start, s.base = r.limits, r.start, plan
@@ -68,7 +68,7 @@ func (s *search) begin(plan faults.Plan) bool {
 	s.how = How{Chooser: func(sim.Chooser) sim.Chooser { return &s.player }, Direct: s.direct, Patience: 1}
 	s.skipsMessages = true
 	repeats := func(steps int) bool {
-		for _, calm := range slices.Compact([]bool{true, plan.Calm}) {
+		for _, calm := range slices.Compact([]bool{!s.needsWeather, plan.Calm}) {
 			if s.base.Calm = calm; s.fails(r.steps[:steps], manner{exact: true, limit: unlimited}) {
 				c := s.candidate()
 				s.restart(c, 0)
@@ -83,6 +83,7 @@ func (s *search) begin(plan faults.Plan) bool {
 		return true
 	}
 	s.whole = true
+	s.endsFaults = !s.isTooEarly()
 	for _, s.losesRest = range []bool{true, false} {
 		for i, steps := range r.phases {
 			if (i == 0 || steps <= before) && repeats(steps) {
@@ -91,6 +92,17 @@ func (s *search) begin(plan faults.Plan) bool {
 		}
 	}
 	return false
+}
+
+// isTooEarly reports whether a run without faults fails only if its fault phase ends at once, as one with a slow start does.
+func (s *search) isTooEarly() bool {
+	early := s.base
+	early.MinChaos, early.MaxChaos = 0, 1
+	if _, fails := s.measure(early); !fails {
+		return false
+	}
+	_, fails := s.measure(s.base)
+	return !fails
 }
 
 // restart goes on from a candidate, with a price for debts.
