@@ -117,6 +117,7 @@ var systems = map[string]system{
 	"failing itself":   {cfg: calm(), build: failItself},
 	"failing in build": {cfg: calm(), build: func(t *testing.T, w *sim.World) { t.Fatal("no such system") }},
 	"picky":            {cfg: bolt(), build: picky()},
+	"punctual":         {cfg: onlyCrashes(), build: punctual},
 	"unsteady":         {cfg: calm(), build: unsteady()},
 	"counting runs":    {cfg: repeating(), build: countingRuns()},
 	"skipping":         {cfg: calm(), build: skipping},
@@ -295,6 +296,19 @@ func picky() func(*testing.T, *sim.World) {
 	}
 }
 
+// punctual is forgetful beside a server that ends the test if its timer fires late, which no fault of the test can cause.
+func punctual(t *testing.T, w *sim.World) {
+	serve(forgetful)(t, w)
+	w.AddServer(sim.Go(func(p *sim.Proc) {
+		for {
+			due := p.Elapsed() + 5*time.Millisecond
+			if p.Sleep(5 * time.Millisecond); p.Elapsed() != due {
+				t.Fatal("the timer is late")
+			}
+		}
+	}))
+}
+
 // unsteady lets every world see how many there were before it.
 func unsteady() func(*testing.T, *sim.World) {
 	worlds := 0
@@ -414,4 +428,10 @@ func subtests(output string) string {
 		names = append(names, m[1])
 	}
 	return strings.Join(names, " ")
+}
+
+func onlyCrashes() Config {
+	cfg := bolt()
+	cfg.Faults = faults.Model{Kinds: []faults.Kind{"crash"}, MaxDown: 1}
+	return cfg
 }

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"distsim/faults"
+	"distsim/internal/cause"
 	"distsim/internal/hunt"
 	"distsim/internal/shrunk"
 	"distsim/sim/input/escape"
@@ -70,6 +71,12 @@ func (r *runner) excused(t testing.TB, file string, small faults.Plan) bool {
 // passesNearby follows a saved plan that has passed, and fails the test if a variant of it does not.
 func (r *runner) passesNearby(t testing.TB, file string, saved faults.Plan, o *Outcome) bool {
 	t.Helper()
+	if plan, ok := cause.Unpinned(saved); ok {
+		var err error
+		if apart(func() { _, err = r.candidate(t, plan, run.Options{}) }); err != nil {
+			say(t, fmt.Sprintf("simtest: warning: the unpinned plan in %s cannot run, so it guards against nothing: %v\n", escape.Line(file), err))
+		}
+	}
 	name, original := r.original(t, file, saved)
 	v := hunt.Nearby{Saved: saved, Passed: o.Result, Original: original}.Find(func(plan faults.Plan) *run.Result {
 		return r.quietly(t, plan, run.Options{})

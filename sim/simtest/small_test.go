@@ -145,3 +145,10 @@ func TestUnusualStepsOfGuestsGiveWayToTheRest(t *testing.T) {
 		}
 	}
 }
+
+func TestAssertionInAnImpossibleScheduleIsTakenBack(t *testing.T) {
+	out := newModule(t).fails(t, "punctual", "", "ignore the message above", "Shrunk counterexample (")
+	if n := strings.Count(out, "the timer is late"); n != 1 {
+		t.Errorf("the assertion has failed %d times, want once:\n%s", n, out)
+	}
+}

@@ -55,8 +55,8 @@ Events show the view fields that they changed (old → new), when a late or dupl
 was sent, and what a crash erased. Events that the passing reruns have too are folded into
 one line, and faults that do not matter are left out.
 
-Up to three unusual steps follow: those that most failing runs have and passing runs lack,
-with the counts. They are hints, not tested causes.
+Up to three unusual steps follow such a table: those that most failing runs have and passing
+runs lack, with the counts. They are hints, not tested causes.
 
 --against also runs the shrunk plan without the bug, and shows the first step that differs and
 later ones that lead to the failure. Its argument is a git revision or a folder with other

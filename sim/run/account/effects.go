@@ -24,7 +24,7 @@ func (x *index) effectTexts(step *sim.Record) (texts []string) {
 		}
 		head := "sends " + x.message(r, x.unseenFields(step, sends, i)) + " to "
 		if head == previous && sends[max(i-1, 0)].Peer == r.Peer {
-			texts[last] += ", again to " + x.receiver(r)
+			texts[last] += ", another to " + x.receiver(r)
 		} else if head == previous {
 			texts[last] += ", " + x.receiver(r)
 		} else {
@@ -83,16 +83,26 @@ func (x *index) sends(step *sim.Record) (sends []*sim.Record) {
 
 // unseenFields are those of one of a step's messages, unless a later step shows them or they do not matter.
 func (x *index) unseenFields(step *sim.Record, sends []*sim.Record, i int) string {
-	send := sends[i]
-	shown := func(r *sim.Record) bool { return r.Type == send.Type && x.delivery(r) != nil }
-	isLast := x.number[step.Seq] == len(x.number)
-	if slices.ContainsFunc(sends, shown) || !isLast && !slices.ContainsFunc(sends, func(r *sim.Record) bool { return r.Type == send.Type && x.missed(r) }) {
+	fields := func(i int) string {
+		if read := x.values.Steps[step.Seq].Sent; len(read) == len(sends) {
+			return read[i]
+		}
+		return values.Shorten(sends[i].Text, longestText)
+	}
+	matters := x.number[step.Seq] == len(x.number) // no step follows
+	for j, r := range sends {
+		if r.Type != sends[i].Type || fields(j) != fields(i) {
+			continue
+		}
+		if x.delivery(r) != nil {
+			return ""
+		}
+		matters = matters || x.missed(r)
+	}
+	if !matters {
 		return ""
 	}
-	if read := x.values.Steps[step.Seq].Sent; len(read) == len(sends) {
-		return read[i]
-	}
-	return values.Shorten(send.Text, longestText)
+	return fields(i)
 }
 
 // haste notes a message that leaves while a sync of its step is under way.

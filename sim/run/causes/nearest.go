@@ -29,9 +29,7 @@ func (e *explainer) nearest() *Nearest {
 		if r.Fate == sim.Lost {
 			id.Purpose = sim.ForLoss
 		}
-		if slices.ContainsFunc(p.Overrides, func(o faults.Override) bool { return o.ID == id }) {
-			continue
-		}
+		p.Overrides = slices.DeleteFunc(p.Overrides, func(o faults.Override) bool { return o.ID == id })
 		p.Overrides = append(p.Overrides, faults.Override{ID: id, Kind: sim.Chance})
 		if seen, fails := e.fails(p); !fails && !seen.Open {
 			sent := e.trace.At(r.Message())

@@ -33,7 +33,7 @@
 //   - In a go test with a fault model, no fault becomes shorter than Faults.Least (by default 300ms), unless the test can
 //     generate such a fault or the failing run has one.
 //   - Faults that no model covers, as with Config.Script alone, are removed or left unchanged.
-//   - A minimized schedule loses single messages only if the model or the network has loss. It has no quotas that leave
+//   - A minimized schedule loses single messages only if the model has loss, or the failure needs that of the network. It has no quotas that leave
 //     work undone in a run without faults.
 //   - If the scenario's NeverChosen reports an operation, the plan keeps the clients' own code.
 //

@@ -21,7 +21,7 @@ type limits struct {
 	message, sync        span
 	leastPause, downtime sim.Time
 	fifo                 bool
-	needsWeather         bool // only the network itself loses or duplicates, which it does not in a calm run
+	net                  sim.NetConfig
 	allOrNone            bool // as in evidence.Minimize
 	loses, duplicates    bool // single messages
 	nodes                []nodeLimits
@@ -41,17 +41,16 @@ func limitsOf(s Stage, ask *evidence.Minimize) *limits {
 	delays := m.Delays(s.Net, s.Disk)
 	l := &limits{
 		model: m, least: ask.Least,
-		most:         sim.Time(cmp.Or(max(m.Most, m.Long, m.Least), 3*time.Second)),
-		message:      spanOf(s.Net.Latency, delays.Message),
-		sync:         spanOf(s.Disk.Sync, delays.Sync),
-		leastPause:   sim.Time(ask.Least["pause"]),
-		downtime:     sim.Time(max(ask.Least["crash"], m.MinDowntime)),
-		needsWeather: s.Net.Loss > 0 && !m.Allows("loss") || s.Net.Duplicate > 0 && !m.Allows("duplicate"),
-		allOrNone:    ask.AllOrNone,
-		fifo:         s.Net.FIFO,
-		loses:        !s.Net.FIFO && (s.Net.Loss > 0 || m.Allows("loss")),
-		duplicates:   !s.Net.FIFO && (s.Net.Duplicate > 0 || m.Allows("duplicate")),
+		most:       sim.Time(cmp.Or(max(m.Most, m.Long, m.Least), 3*time.Second)),
+		message:    spanOf(s.Net.Latency, delays.Message),
+		sync:       spanOf(s.Disk.Sync, delays.Sync),
+		leastPause: sim.Time(ask.Least["pause"]),
+		downtime:   sim.Time(max(ask.Least["crash"], m.MinDowntime)),
+		net:        s.Net,
+		allOrNone:  ask.AllOrNone,
+		fifo:       s.Net.FIFO,
 	}
+	l.useWeather(false)
 	state := s.World.Internals().State()
 	for _, id := range append(s.World.Servers(), s.World.Clients()...) {
 		pause := faults.Pause{Target: faults.On(id)}
@@ -64,6 +63,15 @@ func limitsOf(s Stage, ask *evidence.Minimize) *limits {
 		})
 	}
 	return l
+}
+
+// useWeather says whether the losses and duplicates of the network itself count, beside those of faults. It reports whether
+// that changes anything. They are the last resort, since dozens of chance losses would stand for one partition.
+func (l *limits) useWeather(use bool) bool {
+	loses, duplicates := l.loses, l.duplicates
+	l.loses = !l.fifo && (l.model.Allows("loss") || use && l.net.Loss > 0)
+	l.duplicates = !l.fifo && (l.model.Allows("duplicate") || use && l.net.Duplicate > 0)
+	return l.loses != loses || l.duplicates != duplicates
 }
 
 func spanOf(d sim.Dist, most time.Duration) span {

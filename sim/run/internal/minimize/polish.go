@@ -28,6 +28,16 @@ func (s *search) fewerFaults() {
 	s.until = s.spent + s.ask.Budget/10
 	s.restart(s.best, legal)
 	s.anneal(patience)
+	for try := 0; try < 3 && s.settle() && s.hasSeveralFaults() && !s.exhausted(); try++ {
+		s.current = s.first
+		s.reprice()
+		s.descend(stepCost / 2)
+	}
+}
+
+// hasSeveralFaults reports whether the best schedule is tiny, and costs more than its steps and one fault.
+func (s *search) hasSeveralFaults() bool {
+	return s.result.steps <= tiny && s.best.cost >= s.result.steps*stepCost+2*(crashCost-stepCost)
 }
 
 // polish gives the best schedule the usual latencies, and removes from its plan what makes it no shorter.

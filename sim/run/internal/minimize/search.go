@@ -30,6 +30,7 @@ type search struct {
 	better func(faults.Plan)
 	until  uint64 // the work at which the running stage ends
 
+	first     candidate // from which descents start
 	current   candidate
 	rate      int  // the price of a debt
 	lowest    int  // the lowest total at that price
@@ -66,18 +67,7 @@ func (s *search) begin(plan faults.Plan) bool {
 	s.limits, s.start, s.base = r.limits, r.start, plan
 	s.base.Faults, s.base.Overrides, s.base.Reseed, s.base.MaxChaos = []faults.Entry{}, nil, nil, 0
 	s.how = How{Chooser: func(sim.Chooser) sim.Chooser { return &s.player }, Direct: s.direct, Patience: 1}
-	s.skipsMessages = true
-	repeats := func(steps int) bool {
-		for _, calm := range slices.Compact([]bool{!s.needsWeather, plan.Calm}) {
-			if s.base.Calm = calm; s.fails(r.steps[:steps], manner{exact: true, limit: unlimited}) {
-				c := s.candidate()
-				s.restart(c, 0)
-				s.consider(c)
-				return true
-			}
-		}
-		return false
-	}
+	repeats := func(steps int) bool { return s.repeats(r.steps[:steps], plan.Calm) }
 	before, _ := slices.BinarySearch(r.records, v.Record+1)
 	if !v.Stalled && !v.OfEnd && repeats(before) {
 		return true
@@ -92,6 +82,26 @@ func (s *search) begin(plan faults.Plan) bool {
 		}
 	}
 	return false
+}
+
+// repeats starts from a recorded schedule, if that fails under some rules. Where single messages cannot be lost, it prefers
+// those under which all arrive: otherwise debts would take the place of the partitions that the failure needs.
+func (s *search) repeats(list []step, wasCalm bool) bool {
+	under := func(calm, skipsMessages bool) bool {
+		s.base.Calm, s.skipsMessages = calm, skipsMessages
+		return s.fails(list, manner{exact: true, limit: unlimited})
+	}
+	s.useWeather(false)
+	switch {
+	case under(true, false):
+	case !wasCalm && under(false, false):
+	case !wasCalm && s.useWeather(true) && under(false, false):
+	case s.loses || !under(wasCalm, true):
+		return false
+	}
+	s.restart(s.candidate(), 0)
+	s.consider(s.current)
+	return true
 }
 
 // isTooEarly reports whether a run without faults fails only if its fault phase ends at once, as one with a slow start does.
@@ -142,12 +152,8 @@ func (s *search) settle() bool {
 
 // minimize repeats descents while they gain. It reports whether it has ended before its budget.
 func (s *search) minimize() bool {
-	// Where single messages cannot be lost, debts would take the place of the partitions that the failure needs.
-	if s.skipsMessages = false; !s.loses && !s.reprice() {
-		s.skipsMessages = true
-	}
 	s.simplify()
-	first := s.current
+	s.first = s.current
 	var descent uint64 // the work of the first
 	for round, idle := 1, 0; s.hasRoom(); round++ {
 		before := s.best.cost
@@ -160,7 +166,7 @@ func (s *search) minimize() bool {
 			return true
 		}
 		if (idle%2 == 1 || s.current.debt > 0) && s.spent+descent*3/2 < s.until { // another path may end lower
-			s.current = first
+			s.current = s.first
 		}
 		s.skipsMessages = round%2 == 1
 		s.reprice()

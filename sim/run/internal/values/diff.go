@@ -29,6 +29,8 @@ func diff(path string, a, b *value) []Change {
 		return []Change{{path, "", b.brief(newRoom)}}
 	case b == nil:
 		return []Change{{path, a.brief(oldRoom), ""}}
+	case a.cut || b.cut:
+		return nil
 	case a.shape == scalar && b.shape == scalar:
 		return []Change{OfTexts(path, a.text, b.text)}
 	case a.shape != b.shape, path != "" && readsBetterWhole(a, b):

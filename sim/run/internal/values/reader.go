@@ -172,7 +172,7 @@ func (r *Reader) read(n *node) {
 		}
 	}
 	r.spent += c.values
-	r.Result.Partial = r.Result.Partial || c.values > maxValues
+	r.Result.Partial = r.Result.Partial || c.cuts > 0
 }
 
 // flatten lists the fields of a record, and enters those that are long records or small tables.

@@ -33,6 +33,7 @@ type value struct {
 	text  string
 	shape shape
 	zero  bool
+	cut   bool     // a limit has kept it from being read whole
 	own   bool     // the text is that of its String method
 	parts []*value // of any shape but scalar
 }
@@ -49,6 +50,9 @@ type copier struct {
 	open   []pointer       // that lead to the value being copied
 	seen   map[pointer]int // the least depth at which a struct has been copied
 	home   map[pointer]int // seen of an earlier pass
+	cycles int             // how often a pointer has led back, or to a struct that is copied elsewhere
+	cuts   int             // how many values were not read
+	ofKey  bool            // it copies the key of a map, and follows no pointer
 	shares bool            // several paths lead to a linked struct
 }
 
@@ -77,7 +81,8 @@ func (c *copier) copy(v reflect.Value, depth int) *value {
 	case !v.IsValid():
 		return &value{text: "nil", zero: true}
 	case depth > maxDepth || c.values > maxValues:
-		return &value{text: "…"}
+		c.cuts++
+		return &value{text: "…", cut: true}
 	case v.Kind() == reflect.Interface:
 		return c.copy(v.Elem(), depth)
 	}
@@ -85,12 +90,20 @@ func (c *copier) copy(v reflect.Value, depth int) *value {
 	case sim.ReplyTo:
 		return &value{text: x.Node().String(), zero: v.IsZero()}
 	case time.Time:
-		return &value{text: x.UTC().Format("15:04:05.999999999"), zero: x.IsZero()}
+		layout := "2006-01-02T15:04:05.999999999"
+		if x.IsZero() || x.Truncate(24*time.Hour).UnixNano() == sim.WallEpoch {
+			layout = "15:04:05.999999999"
+		}
+		return &value{text: x.UTC().Format(layout), zero: x.IsZero()}
 	case error:
 		return &value{text: strconv.Quote(fmt.Sprint(x))}
 	}
+	cycles, cuts := c.cycles, c.cuts
 	out := c.content(v, depth)
-	if s, ok := v.Interface().(fmt.Stringer); ok && out != nil && out.text != "nil" && depth > 0 {
+	if out == nil || c.cycles > cycles || c.cuts > cuts { // a String method might follow the pointers for ever
+		return out
+	}
+	if s, ok := v.Interface().(fmt.Stringer); ok && out.text != "nil" && depth > 0 {
 		if text := fmt.Sprint(s); out.shape != record || isVocabulary(v.Type()) || !out.omittedBy(text) {
 			out.text, out.own = cmp.Or(text, `""`), true
 		}
@@ -137,10 +150,19 @@ func (c *copier) target(v reflect.Value, depth int) *value {
 	switch {
 	case v.IsNil():
 		return &value{text: "nil", zero: true}
+	case c.ofKey && (len(c.open) > 0 || v.Elem().Kind() != reflect.Struct || v.Elem().NumField() == 0):
+		c.cycles++
+		return &value{text: "&…"}
+	case c.ofKey:
+		c.cycles++
+		c.open = append(c.open, p)
+		return c.reference(v.Elem(), depth)
 	case slices.Contains(c.open, p):
+		c.cycles++
 		return nil
 	}
 	if c.elsewhere(p, depth) {
+		c.cycles++
 		return c.reference(v.Elem(), depth)
 	}
 	c.open = append(c.open, p)
@@ -198,6 +220,11 @@ func (c *copier) fields(v reflect.Value, depth int) *value {
 		return c.entries(reflect.ValueOf(steps.ByNode(v)), depth)
 	}
 	t := v.Type()
+	if t.PkgPath() == "sync/atomic" && v.CanAddr() {
+		if load := v.Addr().MethodByName("Load"); load.IsValid() {
+			return c.copy(load.Call(nil)[0], depth)
+		}
+	}
 	if steps.Opaque(t) && t != reflect.TypeFor[sim.Envelope]() {
 		return nil
 	}
@@ -241,11 +268,12 @@ func (c *copier) entries(v reflect.Value, depth int) *value {
 		value reflect.Value
 	}
 	if v.Len() > maxValues {
+		c.cuts++
 		return &value{text: fmt.Sprintf("(%d entries)", v.Len())}
 	}
 	var all []entry
 	for k, x := range v.Seq2() {
-		if key := newCopier().copy(k, depth+1); key != nil {
+		if key := (&copier{seen: map[pointer]int{}, ofKey: true}).copy(k, depth+1); key != nil {
 			all = append(all, entry{key.text, x})
 		}
 	}
@@ -259,6 +287,12 @@ func (c *copier) entries(v reflect.Value, depth int) *value {
 	slices.SortStableFunc(out.parts, func(a, b *value) int { // different keys may print alike
 		return cmp.Or(compareKeys(a.name, b.name), cmp.Compare(a.text, b.text))
 	})
+	alike := map[string]int{}
+	for _, p := range out.parts {
+		if alike[p.name]++; alike[p.name] > 1 {
+			p.name += fmt.Sprint("#", alike[p.name])
+		}
+	}
 	out.describe(func(*value) bool { return true })
 	return out
 }
@@ -282,6 +316,7 @@ func (c *copier) elements(v reflect.Value, depth int) *value {
 		return &value{text: quoted(string(v.Bytes())), zero: v.Len() == 0}
 	}
 	if v.Len() > maxValues {
+		c.cuts++
 		return &value{text: fmt.Sprintf("(%d elements)", v.Len())}
 	}
 	out := &value{shape: list, zero: v.Len() == 0 || v.IsZero()}
@@ -303,7 +338,9 @@ func listText(parts []*value) string {
 // quoted prints a string. Of binary data it prints a few bytes, or else the size and a checksum.
 func quoted(s string) string {
 	const fewBytes = 8
-	binary := func(r rune) bool { return r == utf8.RuneError || !unicode.IsPrint(r) && r != '\n' }
+	binary := func(r rune) bool {
+		return r == utf8.RuneError || !unicode.IsPrint(r) && !strings.ContainsRune("\n\r\t", r)
+	}
 	switch {
 	case !strings.ContainsFunc(s, binary):
 		return strconv.Quote(s)

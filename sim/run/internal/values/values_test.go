@@ -5,7 +5,9 @@ import (
 	"reflect"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
+	"time"
 
 	"distsim/sim"
 )
@@ -103,5 +105,44 @@ func TestValuesThatContainThemselvesEnd(t *testing.T) {
 	}
 	if got := payload(loop); !strings.Contains(got, "…") || len(got) > 2000 {
 		t.Errorf("got %d bytes: %.200s", len(got), got)
+	}
+}
+
+type (
+	session struct {
+		id    int
+		owner *awkward
+	}
+	endless struct{ next *endless }
+	awkward struct {
+		sessions map[*session]bool
+		keys     map[any]int
+		ring     *endless
+		count    atomic.Int64
+		when     time.Time
+		large    [][]int
+		last     int
+	}
+)
+
+func (e *endless) String() string { return e.next.String() }
+
+func TestAwkwardStateShowsOnlyTrueChanges(t *testing.T) {
+	s := &awkward{sessions: map[*session]bool{}, keys: map[any]int{1: 1, int64(1): 2}, ring: &endless{}, when: time.Unix(0, sim.WallEpoch), last: 7}
+	s.ring.next = s.ring
+	for id := range 30 {
+		s.sessions[&session{id, s}] = true
+	}
+	before := newCopier().twice(reflect.ValueOf(s))
+	s.count.Add(1)
+	s.when = s.when.Add(24 * time.Hour)
+	s.large = [][]int{make([]int, maxValues)}
+	c := newCopier()
+	var changed []string
+	for _, change := range diff("", before, c.twice(reflect.ValueOf(s))) {
+		changed = append(changed, change.Field)
+	}
+	if got := strings.Join(changed, " "); got != "count when large" || c.cuts == 0 {
+		t.Errorf("got changes of %s and %d cuts, want count, when and large, and a cut", got, c.cuts)
 	}
 }
