@@ -90,6 +90,9 @@ type SearchOptions struct {
 	// KeepClients leaves a drawn workload drawn, and only lowers its quotas. The result may be larger than
 	// with a list, but the code that chooses the operations still runs.
 	KeepClients bool
+
+	// KeepShrunk has reduce.Minimize leave the saved result of an earlier search as it is, unless that only removed faults and is long.
+	KeepShrunk bool
 }
 
 // Search looks for the smallest failure like the one of a plan whose faults are listed. It removes what

@@ -187,7 +187,7 @@ func (r *runner) steps(t testing.TB, o *Outcome, budget time.Duration, isShrunk 
 		if line := progress.line(); line != "" {
 			fmt.Print(printable("%s", line))
 		}
-		return t.Failed() != failedBefore || late()
+		return t.Failed() && !failedBefore || late()
 	}}
 	if r.cfg.Parallel {
 		search.Width = runtime.GOMAXPROCS(0)

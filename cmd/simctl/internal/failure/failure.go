@@ -149,7 +149,9 @@ func (r *Report) steps(ctx context.Context) analysis.Options {
 		RankFirst:     true,
 		Cause:         asked.Cause,
 		AroundSearch: func(search analysis.Search) (small *triage.Failure, err error) {
-			small, r.Against, err = r.shrinkAgainst(ctx, search, asked.Search)
+			bounds := asked.Search
+			bounds.KeepShrunk = asked.Explain && asked.Out == nil // it then lists the steps that a replay does
+			small, r.Against, err = r.shrinkAgainst(ctx, search, bounds)
 			if err != nil {
 				return nil, searchError{err}
 			}
