@@ -243,7 +243,7 @@ func internalArrows() []Arrow {
 			"it only decodes bytes"},
 		{cause, []string{"std", semantics, lazyRegexp, "distsim/sim", phrase, input, "distsim/sim/run/...", "distsim/faults", "distsim/checker/...", evidence, textFile},
 			"go test and hunts name a failure alike"},
-		{hunt, []string{"std", "distsim/sim", matrix, "distsim/sim/run", phrase, "distsim/faults", "distsim/checker", advice, cause, input, startup, guestWiden, "distsim/internal/shrunk"},
+		{hunt, []string{"std", "distsim/sim", matrix, "distsim/sim/run", phrase, "distsim/faults", "distsim/faults/near", "distsim/checker", advice, cause, input, startup, guestWiden, "distsim/internal/shrunk"},
 			"go test and simctl run, group and judge seeds alike"},
 		{"distsim/internal/analysis", []string{"std", "distsim/sim/run/...", "distsim/faults/...", "distsim/internal/shrunk", cause, reruns},
 			"go test and simctl analyze a failure alike"},
