@@ -145,6 +145,7 @@ type explained struct {
 	of    *subject.Subject
 	run   *run.Result // the small one, with its records
 	saved bool        // a file has its plan
+	kept  bool        // no search was made
 }
 
 // reportExplained prints an explanation, and then returns what has gone wrong beside it.
@@ -152,6 +153,7 @@ func (a *app) reportExplained(r *failure.Report, format string) (err error) {
 	doc := &explained{Scenario: r.Failed.Report.Scenario, Seed: r.Failed.Report.Seed, Explanation: r.Why, Before: sizeOf(r.Failed.Result, r.Search.Before),
 		Against: r.Against, Replay: r.Replay, Debug: r.Debug, Params: shrunk.Changed(r.Failed.Plan, r.Plan), Unfinished: r.Unfinished.Notes,
 		of: r.From.Subject, run: r.Small, saved: r.Saved()}
+	doc.kept = r.Search.Runs == 1 && !r.Search.CutShort && !r.Small.Guests.Any()
 	if r.Before != nil {
 		doc.Before.Faults, doc.StepsBefore = r.Before.Faults, r.Before.Steps
 	}
@@ -255,6 +257,8 @@ func (x *explained) origin() string {
 	from, to := x.Before, x.Size
 	to.Faults += x.IdleFaults // Before has those too
 	switch {
+	case x.kept:
+		how = "as it was saved"
 	case x.Account != nil && x.Account.Steps < x.StepsBefore:
 		how = fmt.Sprintf("shrunk from %s to %s", amount(x.StepsBefore, "step"), phrase.Thousands(x.Account.Steps))
 	case to.Operations < from.Operations:
