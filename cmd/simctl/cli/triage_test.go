@@ -58,6 +58,7 @@ func anonymousPlan(t *testing.T, file string) string {
 		t.Fatal(err)
 	}
 	plan.Scenario, plan.Expect.Build, plan.Expect.Original = "any", "any", ""
+	plan.Expect.Causes = nil // only an unexpected violation has one, and the scenario expects its own
 	if data, err = planfile.Encode(plan); err != nil {
 		t.Fatal(err)
 	}

@@ -48,7 +48,7 @@ func (r *Report) shrinkAgainst(ctx context.Context, search analysis.Search, boun
 			small.Search, compared = *u, again
 		}
 	}
-	if r.listsTheBug(ctx, small.Search, compared) && ctx.Err() == nil {
+	if !bounds.KeepClients && r.listsTheBug(ctx, small.Search, compared) && ctx.Err() == nil {
 		bounds.KeepClients = true
 		if drawn, again, err := r.shrinkAgainst(ctx, search, bounds); err == nil && again.Verdict == "holds" {
 			return drawn, again, nil

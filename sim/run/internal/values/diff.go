@@ -33,7 +33,7 @@ func diff(path string, a, b *value) []Change {
 		return nil
 	case a.shape == scalar && b.shape == scalar:
 		return []Change{OfTexts(path, a.text, b.text)}
-	case a.shape != b.shape, path != "" && readsBetterWhole(a, b):
+	case a.shape != b.shape, a.ambiguous, b.ambiguous, path != "" && readsBetterWhole(a, b):
 		return []Change{{path, a.brief(oldRoom), b.brief(newRoom)}}
 	case a.shape == list:
 		return diffLists(path, a.parts, b.parts)

@@ -36,6 +36,8 @@ type value struct {
 	cut   bool     // a limit has kept it from being read whole
 	own   bool     // the text is that of its String method
 	parts []*value // of any shape but scalar
+
+	ambiguous bool // some of its keys print alike, so its entries cannot be compared one by one
 }
 
 // Limits for a node that refers to a large graph.
@@ -52,7 +54,7 @@ type copier struct {
 	home   map[pointer]int // seen of an earlier pass
 	cycles int             // how often a pointer has led back, or to a struct that is copied elsewhere
 	cuts   int             // how many values were not read
-	ofKey  bool            // it copies the key of a map, and follows no pointer
+	ofKey  bool            // it copies the key of a map, and follows only pointers to flat values
 	shares bool            // several paths lead to a linked struct
 }
 
@@ -150,6 +152,7 @@ func (c *copier) target(v reflect.Value, depth int) *value {
 	switch {
 	case v.IsNil():
 		return &value{text: "nil", zero: true}
+	case c.ofKey && isFlat(v.Type().Elem()):
 	case c.ofKey && (len(c.open) > 0 || v.Elem().Kind() != reflect.Struct || v.Elem().NumField() == 0):
 		c.cycles++
 		return &value{text: "&…"}
@@ -172,6 +175,19 @@ func (c *copier) target(v reflect.Value, depth int) *value {
 		out.zero = false
 	}
 	return out
+}
+
+// isFlat reports whether a type is a number, a string, or a struct of those.
+func isFlat(t reflect.Type) bool {
+	if t.Kind() != reflect.Struct {
+		return t.Kind() <= reflect.Complex128 || t.Kind() == reflect.String
+	}
+	for f := range t.Fields() {
+		if !isFlat(f.Type) {
+			return false
+		}
+	}
+	return true
 }
 
 // elsewhere reports whether a struct that points to others is copied in another place.
@@ -287,11 +303,8 @@ func (c *copier) entries(v reflect.Value, depth int) *value {
 	slices.SortStableFunc(out.parts, func(a, b *value) int { // different keys may print alike
 		return cmp.Or(compareKeys(a.name, b.name), cmp.Compare(a.text, b.text))
 	})
-	alike := map[string]int{}
-	for _, p := range out.parts {
-		if alike[p.name]++; alike[p.name] > 1 {
-			p.name += fmt.Sprint("#", alike[p.name])
-		}
+	for i := 1; i < len(out.parts); i++ {
+		out.ambiguous = out.ambiguous || out.parts[i].name == out.parts[i-1].name
 	}
 	out.describe(func(*value) bool { return true })
 	return out

@@ -134,6 +134,7 @@ func TestAwkwardStateShowsOnlyTrueChanges(t *testing.T) {
 		s.sessions[&session{id, s}] = true
 	}
 	before := newCopier().twice(reflect.ValueOf(s))
+	s.keys[1] = 3
 	s.count.Add(1)
 	s.when = s.when.Add(24 * time.Hour)
 	s.large = [][]int{make([]int, maxValues)}
@@ -142,7 +143,7 @@ func TestAwkwardStateShowsOnlyTrueChanges(t *testing.T) {
 	for _, change := range diff("", before, c.twice(reflect.ValueOf(s))) {
 		changed = append(changed, change.Field)
 	}
-	if got := strings.Join(changed, " "); got != "count when large" || c.cuts == 0 {
-		t.Errorf("got changes of %s and %d cuts, want count, when and large, and a cut", got, c.cuts)
+	if got := strings.Join(changed, " "); got != "keys count when large" || c.cuts == 0 {
+		t.Errorf("got changes of %s and %d cuts, want keys, count, when and large, and a cut", got, c.cuts)
 	}
 }
