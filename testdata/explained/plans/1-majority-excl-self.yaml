@@ -1,20 +1,76 @@
 version: 1
 scenario: raft
-params: {nodes: 5, clients: 1, keys: 1, ops: 1, partial: true, reads: index, prevote: false, checkquorum: false, handover: 0s, batch: 1, window: 0, snapshots: 0, chunk: 65536, trailing: 0, changes: any, every: 30ms, mix: appends, pace: sparse, scale: 1}
-seed: 59423
+params: {nodes: 5, clients: 1, keys: 1, ops: 200, partial: true, reads: index, prevote: false, checkquorum: false, handover: 0s, batch: 1, window: 0, snapshots: 0, chunk: 65536, trailing: 0, changes: any, every: 30ms, mix: appends, pace: sparse, scale: 1}
+seed: 1
+semantics: 5
+min_chaos: 479.797671ms
 calm: true
 faults:
-  - hold: {target: [n2, n3], peers: [n1, n4, n5]}
-    at: 310ms
-    for: 40ms
-  - hold: {target: [n2, n4], peers: [n1, n3, n5]}
-    at: 350ms
-    for: 60ms
-  - partition: {groups: [[n2, n3], [n1, n4, n5]]}
-    at: 410ms
-    for: 40ms
-  - hold: {target: [n2, n4], way: in, peers: [n1, n3, n5]}
-    at: 500ms
-    for: 40ms
+  - pause: {target: n1} # after step 26
+    at: 245.309789ms
+    for: 234.487882ms
+overrides:
+  - draw: {node: n1, kind: "raft/election timeout", k: 1} # at the start
+    value: 151.309789ms
+  - draw: {node: n4, kind: "raft/election timeout", k: 2} # in step 28
+    value: 290ms
+  - draw: {node: n1, kind: member, k: 2} # in step 22
+    value: 2
+  - draw: {node: n1, kind: learner, k: 2} # in step 22
+    value: 1
+  - draw: {node: n1, kind: learner, k: 3} # in step 22
+    value: 1
+  - sync: {node: n3, file: raft/log, k: 4} # in step 29
+    latency: 500µs
+  - sync: {node: n5, file: raft/log, k: 1} # in step 31
+    latency: 500µs
+  - sync: {node: n4, file: raft/log, k: 1} # in step 32
+    latency: 500µs
+  - sync: {node: n5, file: directory, k: 1} # in step 31
+    latency: 500µs
+  - sync: {node: n4, file: directory, k: 1} # in step 32
+    latency: 500µs
+  - message: {from: n1, to: n2, type: raft/raft.VoteRequest, k: 1} # sent in step 1
+    lost: true
+  - message: {from: n1, to: n3, type: raft/raft.VoteRequest, k: 1} # step 3; sent in step 1
+    latency: 1ms
+  - message: {from: n3, to: n1, type: raft/raft.VoteReply, k: 1} # step 5; sent in step 3
+    latency: 1ms
+  - message: {from: n1, to: n3, type: raft/raft.Append, k: 2} # step 14; sent in step 13
+    latency: 1ms
+  - message: {from: n1, to: n5, type: raft/raft.Append, k: 1} # sent in step 13
+    lost: true
+  - message: {from: n1, to: n4, type: raft/raft.Append, k: 1} # sent in step 13
+    lost: true
+  - message: {from: n1, to: n2, type: raft/raft.Append, k: 3} # sent in step 21
+    lost: true
+  - message: {from: n1, to: n3, type: raft/raft.Append, k: 3} # sent in step 21
+    lost: true
+  - message: {from: n1, to: n5, type: raft/raft.Append, k: 2} # sent in step 21
+    lost: true
+  - message: {from: n1, to: n4, type: raft/raft.Append, k: 2} # sent in step 21
+    lost: true
+  - message: {from: n1, to: n5, type: raft/raft.Append, k: 3} # sent in step 22
+    lost: true
+  - message: {from: n3, to: n5, type: raft/raft.VoteRequest, k: 1} # step 31; sent in step 29
+    latency: 1ms
+  - message: {from: n3, to: n4, type: raft/raft.VoteRequest, k: 1} # step 32; sent in step 29
+    latency: 1.000001ms
+  - message: {from: n5, to: n3, type: raft/raft.VoteReply, k: 1} # step 35; sent in step 31
+    latency: 1ms
+  - message: {from: n4, to: n3, type: raft/raft.VoteReply, k: 1} # step 36; sent in step 32
+    latency: 1ms
 workload: []
-expect: {verdict: violated, properties: {raft.leader-completeness: violated, panic: violated}, near: {broken: 0, of: 100, distinct: true}, futures: {broken: 10, of: 2240, distinct: true}, original: found.yaml, hash: 4004ead5d01f674f, build: merged.exe, plan: f109007161dfa603}
+expect: {verdict: violated, properties: {raft.leader-completeness: violated}, causes: ["raft.leader-completeness: … leads term … without entry …, which … committed in term …"], near: {broken: 7, of: 100, distinct: true}, original: found.yaml, hash: 5c4015a6753fbd55, build: merged.exe, plan: 28cd0135b3b06afb}
+unpinned: # another run with this failure, for regression tests and simctl fixed
+  params: {nodes: 5, clients: 1, keys: 1, ops: 200, partial: true, reads: index, prevote: false, checkquorum: false, handover: 0s, batch: 1, window: 0, snapshots: 0, chunk: 65536, trailing: 0, changes: any, every: 30ms, mix: appends, pace: sparse, scale: 1}
+  seed: 1
+  calm: true
+  faults:
+    - partition_one_way: {target: [n1, n3], way: out, peers: [n2, n4, n5]}
+      at: 140ms
+      for: 200ms
+    - hold: {target: [n1, n2], peers: [n3, n4, n5]}
+      at: 380ms
+      for: 270ms
+  workload: []

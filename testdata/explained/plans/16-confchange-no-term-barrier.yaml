@@ -1,22 +1,155 @@
 version: 1
 scenario: raft-single-change
-params: {nodes: 4, clients: 1, keys: 4, ops: 200, script: true, reads: log, prevote: true, checkquorum: true, handover: 0s, batch: 64, window: 0, snapshots: 0, chunk: 65535, trailing: -1, every: 30ms, mix: all, pace: steady, scale: 1}
-seed: 86183
+params: {nodes: 4, clients: 3, keys: 4, ops: 200, script: true, reads: log, prevote: true, checkquorum: true, handover: 0s, batch: 64, window: 0, snapshots: 0, chunk: 65536, trailing: -1, every: 30ms, mix: all, pace: steady, scale: 1}
+seed: 1
+semantics: 5
+min_chaos: 732.976383ms
+calm: true
 faults:
-  - partition: {groups: [[n1, n2], [n3, n4]]}
-    at: 150ms
-    for: 60ms
-  - isolate: {target: leader, was: n3}
-    at: 260ms
-    moment: {timeout: kv.reshapeDue}
-    for: 500ms
-  - crash: {target: follower, was: n4}
-    at: 310ms
-    moment: {syncing: raft/raft.AppendReply}
-    for: 550ms
-  - partition: {groups: [[n2, n3], [n1, n4]]}
-    at: 760ms
-    for: 330ms
-workload:
-  - {op: c1#1, get: {key: k4}, at: 30ms}
-expect: {verdict: violated, properties: {raft.leader-completeness: violated, panic: violated}, near: {broken: 0, of: 100, distinct: true}, futures: {broken: 7, of: 509, distinct: true, after: 6, hash: 6f029058abb9b495}, original: found.yaml, hash: 994994bbe8ce93c4, build: merged.exe, plan: d3b5d6fd9fde5084}
+  - pause: {target: n1} # only keeps the node idle
+    at: 151.481098ms
+    for: 271.352001ms
+  - pause: {target: n4} # after step 14
+    at: 191.656204ms
+    for: 232.176897ms
+  - pause: {target: n3} # after step 38
+    at: 627.490917ms
+    for: 105.485465ms
+overrides:
+  - draw: {node: n2, kind: "raft/election timeout", k: 1} # at the start
+    value: 289.912266ms
+  - draw: {node: n3, kind: "raft/election timeout", k: 1} # at the start
+    value: 150ms
+  - draw: {node: n4, kind: "raft/election timeout", k: 1} # at the start
+    value: 153.656201ms
+  - draw: {node: n3, kind: "raft/election timeout", k: 2} # in step 1
+    value: 264.176895ms
+  - draw: {node: n4, kind: leaves, k: 1} # in step 16
+    value: 0
+  - draw: {node: n4, kind: "raft/election timeout", k: 4} # in step 17
+    value: 151.657815ms
+  - draw: {node: n4, kind: "raft/election timeout", k: 5} # in step 31
+    value: 152.485465ms
+  - sync: {node: n1, file: raft/log, k: 2} # in step 35
+    latency: 500µs
+  - sync: {node: n4, file: raft/log, k: 4} # in step 41
+    latency: 500µs
+  - sync: {node: n2, file: raft/log, k: 3} # in step 43
+    latency: 500µs
+  - message: {from: n3, to: n1, type: raft/raft.PreVoteRequest, k: 1} # sent in step 1
+    lost: true
+  - message: {from: n3, to: n2, type: raft/raft.PreVoteRequest, k: 1} # sent in step 1
+    lost: true
+  - message: {from: n3, to: n4, type: raft/raft.PreVoteRequest, k: 1} # sent in step 1
+    lost: true
+  - message: {from: n4, to: n1, type: raft/raft.PreVoteRequest, k: 1} # sent in step 2
+    lost: true
+  - message: {from: n4, to: n1, type: raft/raft.VoteRequest, k: 1} # sent in step 6
+    lost: true
+  - message: {from: n4, to: n3, type: raft/raft.VoteRequest, k: 1} # step 8; sent in step 6
+    latency: 1ms
+  - message: {from: n4, to: n1, type: raft/raft.Append, k: 1} # sent in step 13
+    lost: true
+  - message: {from: n4, to: n2, type: raft/raft.Append, k: 1} # sent in step 13
+    lost: true
+  - message: {from: n4, to: n3, type: raft/raft.Append, k: 1} # sent in step 13
+    lost: true
+  - message: {from: n3, to: n1, type: raft/raft.PreVoteRequest, k: 2} # step 21; sent in step 19
+    latency: 1.000002ms
+  - message: {from: n3, to: n2, type: raft/raft.PreVoteRequest, k: 2} # step 20; sent in step 19
+    latency: 1ms
+  - message: {from: n3, to: n4, type: raft/raft.PreVoteRequest, k: 2} # sent in step 19
+    lost: true
+  - message: {from: n2, to: n3, type: raft/raft.PreVoteReply, k: 1} # step 22; sent in step 20
+    latency: 1ms
+  - message: {from: n1, to: n2, type: raft/raft.PreVoteRequest, k: 1} # sent in step 15
+    lost: true
+  - message: {from: n1, to: n3, type: raft/raft.PreVoteRequest, k: 1} # sent in step 15
+    lost: true
+  - message: {from: n1, to: n4, type: raft/raft.PreVoteRequest, k: 1} # sent in step 15
+    lost: true
+  - message: {from: n1, to: n3, type: raft/raft.PreVoteReply, k: 1} # step 23; sent in step 21
+    latency: 1ms
+  - message: {from: n3, to: n2, type: raft/raft.VoteRequest, k: 1} # step 28; sent in step 23
+    latency: 25.235369ms
+  - message: {from: n3, to: n4, type: raft/raft.VoteRequest, k: 1} # sent in step 23
+    lost: true
+  - message: {from: n1, to: n3, type: raft/raft.VoteReply, k: 1} # step 34; sent in step 25
+    latency: 151.157818ms
+  - message: {from: n4, to: n3, type: raft/raft.PreVoteRequest, k: 2} # sent in step 31
+    lost: true
+  - message: {from: n3, to: n1, type: raft/raft.Append, k: 1} # step 35; sent in step 34
+    latency: 1ms
+  - message: {from: n3, to: n2, type: raft/raft.Append, k: 1} # sent in step 34
+    lost: true
+  - message: {from: n3, to: n4, type: raft/raft.Append, k: 1} # sent in step 34
+    lost: true
+  - message: {from: n1, to: n3, type: raft/raft.AppendReply, k: 1} # step 46; sent in step 35
+    latency: 48.499999ms
+  - message: {from: n4, to: n2, type: raft/raft.PreVoteRequest, k: 3} # step 40; sent in step 39
+    latency: 1ms
+  - message: {from: n2, to: n4, type: raft/raft.PreVoteReply, k: 3} # step 41; sent in step 40
+    latency: 1ms
+  - message: {from: n4, to: n2, type: raft/raft.VoteRequest, k: 2} # step 43; sent in step 41
+    latency: 1ms
+  - message: {from: n2, to: n4, type: raft/raft.VoteReply, k: 2} # step 45; sent in step 43
+    latency: 1ms
+workload: {c1: 0, c2: 0, c3: 0} # each of these clients is ended after so many operations
+expect: {verdict: violated, properties: {raft.leader-completeness: violated, panic: violated}, causes: ["raft.leader-completeness: … leads term … without entry …, which … committed in term …", "panic: raft: a leader overwrites a committed entry, in raft.(*Node).merge, called by raft.(*Node).answer"], near: {broken: 0, of: 100, distinct: true}, futures: {broken: 10, of: 367, distinct: true, after: 2771, hash: da27fe0f53f7fd19}, original: found.yaml, hash: 46358cc19d6c697c, build: merged.exe, plan: a4e932251264679c}
+unpinned: # another run with this failure, for regression tests and simctl fixed
+  params: {nodes: 4, clients: 3, keys: 4, ops: 200, script: true, reads: log, prevote: true, checkquorum: true, handover: 0s, batch: 64, window: 0, snapshots: 0, chunk: 65536, trailing: -1, every: 30ms, mix: all, pace: steady, scale: 1}
+  seed: 1
+  faults:
+    - isolate: {target: leader, was: n2}
+      at: 444.997298ms
+      moment: {timeout: kv.reshapeDue}
+      for: 641.4ms
+    - crash: {target: follower, was: n3, model: keep-all}
+      at: 544.997298ms
+      moment: {syncing: raft/raft.AppendReply}
+      for: 419ms
+    - partition: {groups: [[n1, n3], [n2, n4]]}
+      at: 1.086397298s
+      for: 686.7ms
+    - isolate: {target: leader, was: n2}
+      at: 1.850297298s
+      moment: {timeout: kv.reshapeDue}
+      for: 483.350408ms
+    - crash: {target: follower, was: n3, model: keep-all}
+      at: 1.942147706s
+      moment: {syncing: raft/raft.AppendReply}
+      for: 473.6ms
+    - partition: {groups: [[n1, n2], [n3, n4]]}
+      at: 2.333647706s
+      for: 829.3ms
+    - isolate: {target: leader, was: n4}
+      at: 3.196547706s
+      moment: {timeout: kv.reshapeDue}
+      for: 538.1ms
+    - crash: {target: follower, was: n2, model: keep-all}
+      at: 3.296547706s
+      moment: {syncing: raft/raft.AppendReply}
+      for: 557.8ms
+    - partition: {groups: [[n1, n2], [n3, n4]]}
+      at: 3.734647706s
+      for: 894.2ms
+    - isolate: {target: leader, was: n1}
+      at: 4.681047706s
+      moment: {timeout: kv.reshapeDue}
+      for: 502.2ms
+    - crash: {target: follower, was: n3}
+      at: 4.731047706s
+      moment: {syncing: raft/raft.AppendReply}
+      for: 554ms
+    - partition: {groups: [[n2, n3], [n1, n4]]}
+      at: 5.183247706s
+      for: 330.7ms
+  workload:
+    - {op: c2#1, append: {key: k4}, at: 0s}
+    - {op: c1#1, get: {key: k3}, at: 13.660682ms}
+    - {op: c3#1, get: {key: k4}, at: 34.022046ms}
+    - {op: c2#2, put: {key: k2}, at: 324.954634ms}
+    - {op: c3#2, put: {key: k4}, at: 331.35382ms}
+    - {op: c1#2, get: {key: k1}, at: 1.869620338s}
+    - {op: c2#3, get: {key: k1}, at: 1.877769931s}
+    - {op: c3#3, append: {key: k4}, at: 1.889340279s}
