@@ -125,7 +125,12 @@ type (
 	}
 )
 
-func (e *endless) String() string { return e.next.String() }
+func (e *endless) String() string {
+	if e.next == nil {
+		return "end"
+	}
+	return e.next.String()
+}
 
 func TestAwkwardStateShowsOnlyTrueChanges(t *testing.T) {
 	s := &awkward{sessions: map[*session]bool{}, keys: map[any]int{1: 1, int64(1): 2}, ring: &endless{}, when: time.Unix(0, sim.WallEpoch), last: 7}
