@@ -74,7 +74,8 @@ func (w *World) leaveDatagram(m, dst *machine, s *messageStream, o *outgoing, e 
 	doubled := e.copies != nil || e.duplicate > 0 && chance(drawKeyed(s.key, s.k, 0, ForDuplicate), e.duplicate)
 	if w.chooser != nil {
 		drawn := lost
-		if lost = w.decide(s, o, m.id, ForLoss, e.loss, lost); lost && !drawn {
+		lost = w.decide(s, o, m.id, ForLoss, e.loss, lost)
+		if lost && !drawn {
 			w.noteChosen(m.id, o.to, w.now)
 		}
 	}

@@ -97,7 +97,8 @@ func (c *candidates) finding() *Finding {
 			continue
 		}
 		kind := f.Verdict.String() + f.Evidence.Kind(f.Property, f.Detail)
-		if c.kind = cmp.Or(c.kind, kind); kind == c.kind {
+		c.kind = cmp.Or(c.kind, kind)
+		if kind == c.kind {
 			return f
 		}
 		if c.ask.Keeps == nil { // reports tell the first

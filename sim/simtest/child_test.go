@@ -302,7 +302,8 @@ func punctual(t *testing.T, w *sim.World) {
 	w.AddServer(sim.Go(func(p *sim.Proc) {
 		for {
 			due := p.Elapsed() + 5*time.Millisecond
-			if p.Sleep(5 * time.Millisecond); p.Elapsed() != due {
+			p.Sleep(5 * time.Millisecond)
+			if p.Elapsed() != due {
 				t.Fatal("the timer is late")
 			}
 		}

@@ -90,7 +90,8 @@ func (s *search) try(list []step, m manner, slack int) bool {
 	if s.totalOf(&c) > m.limit || !s.consider(c) {
 		return false
 	}
-	if s.current = c; s.totalOf(&c) < s.lowest {
+	s.current = c
+	if s.totalOf(&c) < s.lowest {
 		s.lowest, s.gained = s.totalOf(&c), s.runs
 	}
 	return true

@@ -207,7 +207,8 @@ func (p *player) finish(release bool) {
 	for i := range p.all {
 		events = p.appendSyncs(events, &p.all[i])
 	}
-	if p.fixed = events; release {
+	p.fixed = events
+	if release {
 		p.kernel.Release(events)
 	}
 	p.compiler.finish(p)

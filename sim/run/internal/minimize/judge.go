@@ -89,7 +89,8 @@ func (j *judge) endFaultPhase(p *faults.Plan) {
 	for _, e := range j.entries {
 		end = max(end, e.At+sim.Time(e.For))
 	}
-	if p.MinChaos = time.Duration(end - j.start); j.endsFaults {
+	p.MinChaos = time.Duration(end - j.start)
+	if j.endsFaults {
 		p.MaxChaos = p.MinChaos
 	}
 }
@@ -163,7 +164,8 @@ func (c *counter) Record(seq uint64, r *sim.Core) {
 	if r.Kind == sim.KindDeliver || r.Kind == sim.KindTimer || r.Kind == sim.KindCrash || r.Kind == sim.KindBoot && r.Inc > 1 {
 		c.steps = append(c.steps, seq)
 	}
-	if c.healed = c.healed || r.Kind == sim.KindPhase; !c.healed {
+	c.healed = c.healed || r.Kind == sim.KindPhase
+	if !c.healed {
 		c.endOfFaults = seq
 	}
 }

@@ -53,7 +53,8 @@ func (p *player) newest(n *node, from sim.NodeID, typ uint64) (found int32) {
 		if p.messages[i].Type != typ || !p.open(i, false) {
 			continue
 		}
-		if found = i; !p.fifo || p.wild {
+		found = i
+		if !p.fifo || p.wild {
 			break
 		}
 	}
@@ -82,7 +83,8 @@ func (p *player) match(n *node, s *step) (found int32) {
 	case p.wild && other != 0:
 		return other
 	}
-	if found = p.newest(n, s.from, s.typ); found == 0 && p.drive && s.from.IsClient() {
+	found = p.newest(n, s.from, s.typ)
+	if found == 0 && p.drive && s.from.IsClient() {
 		return p.request(n, s)
 	}
 	return found

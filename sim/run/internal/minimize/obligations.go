@@ -100,7 +100,8 @@ func (p *player) meetOne(until sim.Time) bool {
 	case syncDone:
 		p.resumeForSync(n)
 	case syncDeadline:
-		if n.syncs[0].overdue = p.misses(); !n.syncs[0].overdue {
+		n.syncs[0].overdue = p.misses()
+		if !n.syncs[0].overdue {
 			s := p.claim(n, syncEnd, 0, 0)
 			p.resume(n)
 			p.begin(n, &s, none, syncCost)
@@ -199,7 +200,8 @@ func (p *player) fireOrPause(n *node) {
 		p.owed |= bit(t.Type, n.id)
 	}
 	n.paused, n.allowed, n.overdue, n.since = true, allowed, false, p.now()
-	if n.period = n.due; get(p.byRecord, int(t.Step)) != none {
+	n.period = n.due
+	if get(p.byRecord, int(t.Step)) != none {
 		n.period -= p.out[p.byRecord[t.Step]].at
 	}
 	if allowed {

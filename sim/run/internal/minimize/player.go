@@ -259,13 +259,15 @@ func (p *player) begin(n *node, s *step, source int32, cost int) *step {
 	o.node = n.id
 	p.noteStep(n, o)
 	p.noteLosses()
-	if o.ahead = n.defers; o.ahead {
+	o.ahead = n.defers
+	if o.ahead {
 		p.debt++
 	}
 	if p.quit {
 		o.quits = p.pos > n.lastHeard
 	}
-	if o.quits = o.quits && p.mayQuit(n); o.quits {
+	o.quits = o.quits && p.mayQuit(n)
+	if o.quits {
 		p.world.AskMost(n.id, p.kernel.Operation(uint32(n.id)))
 	}
 	n.latest, n.lastAt, n.hold, n.awake, n.defers = o.id, p.now(), o.hold, o.awake, false
@@ -285,7 +287,8 @@ func (p *player) end(n *node) {
 	p.collect()
 	p.refresh(n)
 	n.hold = n.hold && len(n.syncs) > 0
-	if p.out[n.latest].hold = n.hold; n.hold {
+	p.out[n.latest].hold = n.hold
+	if n.hold {
 		p.cost += holdCost
 	}
 }

@@ -11,11 +11,13 @@ const tiny = 20
 
 // fewerFaults lowers the number of losses, delays and pauses of the best schedule.
 func (s *search) fewerFaults() {
-	if s.settle(); s.best.steps == nil || len(s.best.steps) > longSchedule {
+	s.settle()
+	if s.best.steps == nil || len(s.best.steps) > longSchedule {
 		return
 	}
 	patience := 5
-	if s.faultPrice = 1; s.result.steps <= tiny {
+	s.faultPrice = 1
+	if s.result.steps <= tiny {
 		s.faultPrice, patience = faultCost, 60
 	}
 	if !s.fails(s.best.steps, s.best.replay()) {
@@ -42,7 +44,8 @@ func (s *search) hasSeveralFaults() bool {
 
 // polish gives the best schedule the usual latencies, and removes from its plan what makes it no shorter.
 func (s *search) polish() {
-	if s.settle(); s.best.steps == nil {
+	s.settle()
+	if s.best.steps == nil {
 		return
 	}
 	s.until = s.spent + s.ask.Budget/20

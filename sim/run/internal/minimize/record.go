@@ -88,7 +88,8 @@ func (r *recorder) Record(seq uint64, c *sim.Core) {
 			return
 		}
 	case sim.KindHeal:
-		if s.kind = heal; !known {
+		s.kind = heal
+		if !known {
 			return
 		}
 	default:

@@ -18,7 +18,8 @@ func (p *player) offer(i int32) bool {
 
 // wake fires the first timer of a node, if it has any.
 func (p *player) wake(n *node) bool {
-	if p.flush(n); n.due == sim.Never {
+	p.flush(n)
+	if n.due == sim.Never {
 		return false
 	}
 	t := &n.timers[n.first]

@@ -39,7 +39,8 @@ type timing struct {
 
 // noteStep adds the constraints of a step that begins.
 func (p *player) noteStep(n *node, o *step) {
-	if o.previous = n.latest; n.latest != none {
+	o.previous = n.latest
+	if n.latest != none {
 		gap := max(n.busyUntil-p.out[n.latest].at, 0)
 		if o.kind == boot {
 			gap = p.downtime
@@ -92,7 +93,8 @@ func (p *player) retimed(steps []step, later bool) []step {
 		p.after[i] = p.after[i][:0]
 	}
 	for i := range list {
-		if p.times[i] = list[0].at; later {
+		p.times[i] = list[0].at
+		if later {
 			p.times[i] = list[i].at
 		}
 		p.causes = append(p.causes, bound{int32(i), end, 0})
@@ -175,7 +177,8 @@ func (p *player) boundWaits(list []step) (optional []bound) {
 	for i := range p.waits {
 		w := &p.waits[i]
 		least, most := w.period, w.period
-		if w.findDraw(list); w.draw != nil {
+		w.findDraw(list)
+		if w.draw != nil {
 			least += sim.Time((w.draw.lo - w.draw.value) * w.unit)
 			most += sim.Time((w.draw.hi - w.draw.value) * w.unit)
 		}

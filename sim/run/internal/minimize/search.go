@@ -61,7 +61,8 @@ func (s *search) totalOf(c *candidate) int { return c.cost + s.rate*c.debt }
 func (s *search) begin(plan faults.Plan) bool {
 	plan.Expect = nil
 	r, v := record(s.system, &plan, s.ask)
-	if s.count(v); !v.Fails || r.world == nil {
+	s.count(v)
+	if !v.Fails || r.world == nil {
 		return false
 	}
 	s.limits, s.start, s.base = r.limits, r.start, plan
@@ -136,7 +137,8 @@ func (s *search) consider(c candidate) bool {
 // settle confirms the pending candidate, if there is one.
 func (s *search) settle() bool {
 	c := s.pending
-	if s.pending.cost = unlimited; c.cost >= s.best.cost {
+	s.pending.cost = unlimited
+	if c.cost >= s.best.cost {
 		return true
 	}
 	r, ok := s.confirm(&c)
@@ -159,7 +161,8 @@ func (s *search) minimize() bool {
 		before := s.best.cost
 		s.descend(min(2*round, 4))
 		descent = cmp.Or(descent, s.spent)
-		if idle++; s.best.cost < before-before/20 {
+		idle++
+		if s.best.cost < before-before/20 {
 			idle = 0
 		}
 		if s.best.steps != nil && idle >= s.patience() {
@@ -188,7 +191,8 @@ func (s *search) descend(cheap int) {
 		s.learnHarm()
 		s.within(50, s.force)
 	}
-	if s.settle(); s.current.debt > 0 && s.best.cost < min(before, 3*s.current.cost) {
+	s.settle()
+	if s.current.debt > 0 && s.best.cost < min(before, 3*s.current.cost) {
 		s.current = s.best
 	}
 	if s.current.debt == 0 {

@@ -91,7 +91,8 @@ func (s *search) inspect() {
 	s.spent += 4 * (s.spent - before) // for the reflection
 	for i := 0; fails && i < len(s.current.steps); i++ {
 		x, seen := &s.current.steps[i], fields.StepOf(s.facts[i].record)
-		if x.changes = 0; seen == nil {
+		x.changes = 0
+		if seen == nil {
 			continue
 		}
 		for field := range max(len(seen.Before), len(seen.After)) {

@@ -113,7 +113,8 @@ func (s *server) add() {
 	if s.bug != noSync {
 		err = errors.Join(err, files[0].Sync(), files[1].Sync(), s.env.SyncDir())
 	}
-	if s.count++; err != nil && s.bug != ignoresError {
+	s.count++
+	if err != nil && s.bug != ignoresError {
 		return
 	}
 	s.env.Send(backup, update{s.count})
