@@ -2,7 +2,6 @@ package faults
 
 import (
 	"slices"
-	"strings"
 
 	"distsim/internal/guests"
 	"distsim/internal/leading"
@@ -18,8 +17,8 @@ type cluster struct {
 	w   *sim.World
 	gap sim.Time // a longer silence ends an exchange
 
-	grouped   []sim.NodeID // the servers that have shown a leader's role in a group, and the others of those groups
-	exchanges []exchange   // the latest of each pair of servers, oldest first
+	groups    *leading.Groups
+	exchanges []exchange // the latest of each pair of servers, oldest first
 
 	repliers sim.PerNode[sim.NodeID] // by client: the server that has last sent it data
 	askedAt  sim.PerNode[sim.Time]   // by server: when a client has last sent it data
@@ -46,7 +45,7 @@ type result struct {
 }
 
 func watchCluster(w *sim.World, gap sim.Time) *cluster {
-	c := &cluster{w: w, gap: gap, cursor: w.Invoked()}
+	c := &cluster{w: w, gap: gap, groups: leading.Watch(w), cursor: w.Invoked()}
 	w.AddInvariant(sim.ObserveSends(c.sent), sim.Observe(c.stepped))
 	return c
 }
@@ -81,7 +80,6 @@ func (c *cluster) sent(w *sim.World, from, to sim.NodeID, m sim.Message) {
 
 func (c *cluster) stepped(w *sim.World, id sim.NodeID) {
 	if !id.IsClient() {
-		c.noteGroup(id)
 		return
 	}
 	h := w.PeekHistory()
@@ -97,18 +95,10 @@ func (c *cluster) stepped(w *sim.World, id sim.NodeID) {
 	})
 }
 
-func (c *cluster) noteGroup(id sim.NodeID) {
-	if !id.IsServer() || slices.Contains(c.grouped, id) || !plays(c.w, id, role.Leader) {
-		return
-	}
-	coordinates := strings.EqualFold(c.w.PeekAt(id, "role").Text, "coordinator")
-	group := slices.DeleteFunc(c.w.Servers(), func(other sim.NodeID) bool { return !leading.Leads(c.w, id, other) })
-	if len(group) > 0 || coordinates {
-		c.grouped = slices.Concat(c.grouped, group, []sim.NodeID{id})
-	}
-}
+func (c *cluster) hasRoles() bool { return len(c.groups.Members()) > 0 }
 
-func (c *cluster) hasRoles() bool { return len(c.grouped) > 0 }
+// isAlone reports whether a server is in no group, so that its role says nothing.
+func (c *cluster) isAlone(id sim.NodeID) bool { return !slices.Contains(c.groups.Members(), id) }
 
 func (c *cluster) resultOf(op *history.Op) result {
 	client := sim.Client(op.ID.Client)
@@ -153,8 +143,7 @@ func (c *cluster) initiator(among []sim.NodeID, fits func(exchange) bool) sim.No
 // leader is that among some servers, or 0.
 func (c *cluster) leader(among []sim.NodeID) sim.NodeID {
 	if c.hasRoles() {
-		alone := func(id sim.NodeID) bool { return !slices.Contains(c.grouped, id) }
-		return leader(c.w, slices.DeleteFunc(slices.Clone(among), alone))
+		return leader(c.w, slices.DeleteFunc(slices.Clone(among), c.isAlone))
 	}
 	return c.initiator(among, func(x exchange) bool { return x.turns > 1 })
 }
@@ -172,7 +161,8 @@ func (c *cluster) winner(among []sim.NodeID, since sim.Time) sim.NodeID {
 			return false
 		}
 		if c.hasRoles() {
-			return plays(c.w, x.first, role.Leader) && c.w.PeekAt(x.first, "term").Int >= c.w.PeekAt(x.second, "term").Int
+			leads := plays(c.w, x.first, role.Leader) && !c.isAlone(x.first)
+			return leads && c.w.PeekAt(x.first, "term").Int >= c.w.PeekAt(x.second, "term").Int
 		}
 		syncs := c.w.Syncs(x.second)
 		return x.turns > 2 && (syncs == 0 || syncs > x.syncs)

@@ -174,7 +174,8 @@ The clients always finish their work. One in eight of the seeds without rounds i
 A test of [guests](guests.md) has time for few seeds. If they talk over TCP, each seed takes the next *recipe* of a table, which has the most productive ones first.
 With only a probe, row 1 follows the last seed of the [fault matrix](runs.md#the-fault-matrix).
 A recipe is a series of [episodes](runs.md#episodes) or a *theme*: one sort of trouble for the whole fault phase. Servers are *replicas* if three or more run one program and talk to each other.
-A server *leads* another if its view shows the ~role~ leader, primary or master, and the other shows a role such as follower or replica, or runs the same program and does not lead.
+A server *leads* another if its view shows the ~role~ leader, primary or master, and the other runs the same program and does not lead too.
+It also leads a server of another program that shows a role such as follower or replica, unless that program has a leader and a group of its own.
 One that leads two others and talks to them is an *elected leader*. Without roles, one replica must send two others heartbeats, or exchange requests with both.
 
 {schedule}
@@ -211,7 +212,7 @@ The [default budget](runs.md#what-a-seed-costs) gives a real application only a 
 | late votes | a candidate gets its votes after another has won a later term |
 | a lease holder with a slow clock | the holder is cut off with its clock slow and set back, while the others run fast. It is a client that was granted a lock, the leader, or the server that answers the clients |
 
-The last five themes wait for elections and writes, and pause clients so that their requests come at the right moment. Without a ~role~ in the views, they infer the leader from the traffic.
+The last five themes wait for elections and writes, and pause clients so that their requests come at the right moment. Unless the views show that a server leads another or coordinates, they infer the leader from the traffic.
 With *late messages*, a server's messages are held while it is cut off. To find stale reads, add a client that only reads, and stays with a server while that answers.
 
 Seeds also take in turn the kinds that a test has added, such as ~sync_fail~. If a test allows only a few kinds, that holds for all of them.

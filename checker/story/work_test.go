@@ -69,6 +69,9 @@ func TestALoneGuestHasNoRoleToTell(t *testing.T) {
 		if got := teller.standalone("primary"); got != want {
 			t.Errorf("beside a server with the role %q: got %v", other, got)
 		}
+		if got := teller.turn(n1, belief{}, belief{role: "primary"}, 3); strings.Contains(got, "takes over") == want {
+			t.Errorf("beside a server with the role %q, a restart is told as %q", other, got)
+		}
 	}
 }
 

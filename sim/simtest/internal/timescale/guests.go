@@ -68,7 +68,7 @@ func measureGuests(test Test) (_ Scale, control Control) {
 		busy, control = time.Duration(r.Phases[0].To-r.Phases[0].From), controlOf(r)
 		restore()
 		control.Replicas = asked.areReplicas(r.World)
-		control.Led, control.Elects = led.led, led.isElected(r.World, control.Replicas)
+		control.Led, control.Elects = led.isLed(), led.isElected(r.World, control.Replicas)
 		control.Failed = r.Verdict().Broken()
 		control.Hopeless = !test.AllowNoSuccess && !test.Scripted && !control.Failed && sameError(r.Operations)
 		if s.LateWork = withMargin(late.length()); s.LateWork > 0 {

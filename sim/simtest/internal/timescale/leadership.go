@@ -2,19 +2,17 @@ package timescale
 
 import (
 	"slices"
-	"strings"
 
 	"distsim/internal/guests"
 	"distsim/internal/leading"
 	"distsim/sim"
-	"distsim/sim/role"
 )
 
 // leadership is the signs of a leader in the latest run that it has watched.
 type leadership struct {
-	led      bool                // a server has led or coordinated another, perhaps only through a store
+	groups   *leading.Groups
 	hasRole  map[sim.NodeID]bool // the servers that have shown a leader's role
-	commands map[link]bool       // has the links on which a leader has sent to its group
+	commands map[link]bool       // has the links on which a server has sent in a leader's role
 	asks     map[link]bool       // has the links with requests within a program; true: also after the end of the clients
 }
 
@@ -22,7 +20,7 @@ type leadership struct {
 type link struct{ from, to sim.NodeID }
 
 func (l *leadership) watch(w *sim.World) {
-	*l = leadership{hasRole: map[sim.NodeID]bool{}, commands: map[link]bool{}, asks: map[link]bool{}}
+	*l = leadership{groups: leading.Watch(w), hasRole: map[sim.NodeID]bool{}, commands: map[link]bool{}, asks: map[link]bool{}}
 	w.AddInvariant(sim.ObserveSends(l.sent))
 }
 
@@ -30,15 +28,9 @@ func (l *leadership) sent(w *sim.World, from, to sim.NodeID, m sim.Message) {
 	if !from.IsServer() || !to.IsServer() || from == to {
 		return
 	}
-	shown := w.PeekAt(from, "role").Text
-	if role.Of(shown) == role.Leader {
-		leads := func(other sim.NodeID) bool { return leading.Leads(w, from, other) }
-		coordinates := strings.EqualFold(shown, "coordinator")
+	if leading.ShowsLeader(w, from) {
 		l.hasRole[from] = true
-		l.led = l.led || coordinates || slices.ContainsFunc(w.Servers(), leads)
-		if !coordinates && leads(to) {
-			l.commands[link{from, to}] = true
-		}
+		l.commands[link{from, to}] = true
 	}
 	segment, ok := m.(guests.Segment)
 	if !ok || len(segment.NewData()) == 0 {
@@ -50,12 +42,15 @@ func (l *leadership) sent(w *sim.World, from, to sim.NodeID, m sim.Message) {
 	}
 }
 
+// isLed reports whether a server has led or coordinated another, perhaps only through a store.
+func (l *leadership) isLed() bool { return len(l.groups.Members()) > 0 }
+
 // isElected reports whether three servers or more seem to elect their leader. Without a role, the sign is a replica that
 // sends two others heartbeats, or has requests both to and from them. A gateway does neither.
 func (l *leadership) isElected(w *sim.World, replicas bool) bool {
 	isPeer := func(from, to sim.NodeID) bool {
 		if l.hasRole[from] || l.hasRole[to] {
-			return l.commands[link{from, to}]
+			return l.commands[link{from, to}] && l.groups.Leads(from, to) && !l.groups.Coordinates(from)
 		}
 		whileIdle, asks := l.asks[link{from, to}]
 		_, isAsked := l.asks[link{to, from}]

@@ -238,11 +238,12 @@ var primary = guest.Func(func() {
 	answerLines(func(string) string { return "ok" })
 })
 
-// forwarder announces the role in its argument, and passes each request on to n1.
+// forwarder passes each request on to n1. It announces its first argument as its role, and its last after each request.
 var forwarder = guest.Func(func() {
 	fmt.Println("role", os.Args[1])
 	answerLines(func(line string) string {
 		answer, _ := request("n1", line)
+		fmt.Println("role", os.Args[len(os.Args)-1])
 		return answer
 	})
 })

@@ -6,11 +6,13 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
 	"distsim/checker/spec"
 	"distsim/faults"
+	"distsim/internal/leading"
 	"distsim/internal/schedule"
 	"distsim/internal/semantics"
 	"distsim/internal/semantics/semanticstest"
@@ -136,11 +138,14 @@ func TestACoordinatorIsNotElected(t *testing.T) {
 	}
 }
 
+func showingRoles(p guest.Program) guest.Program {
+	p.Views = []guest.Pattern{{Match: regexp.MustCompile(`^role (?P<role>\w+)`)}}
+	return p
+}
+
 func TestAPrimaryLeadsOnlyItsReplicas(t *testing.T) {
 	needGuests(t)
-	db, other := primary, forwarder
-	db.Views = []guest.Pattern{{Match: regexp.MustCompile(`^role (?P<role>\w+)`)}}
-	other.Views = db.Views
+	db, other := showingRoles(primary), showingRoles(forwarder)
 	for _, c := range []struct {
 		others      []string
 		led, elects bool
@@ -149,11 +154,12 @@ func TestAPrimaryLeadsOnlyItsReplicas(t *testing.T) {
 		{[]string{"replica", "api"}, true, false},
 		{[]string{"replica", "sentinel"}, true, true},
 		{[]string{"leader", "follower", "follower"}, true, false}, // they talk only to the database
+		{[]string{"follower", "follower", "follower leader"}, true, false},
 	} {
 		_, control := timescale.Measure(timescale.Test{Build: func(w *sim.World) {
 			w.AddServer(db.Node())
-			for _, role := range c.others {
-				id := w.AddServer(other.Node(role))
+			for _, roles := range c.others {
+				id := w.AddServer(other.Node(strings.Fields(roles)...))
 				w.AddClient(roamer.Node("put", id.String()))
 			}
 		}}, &timescale.Idle{})
@@ -161,6 +167,40 @@ func TestAPrimaryLeadsOnlyItsReplicas(t *testing.T) {
 			t.Errorf("%+v: Led is %t, and Elects %t", c, control.Led, control.Elects)
 		}
 	}
+}
+
+func TestTwoDatabasesAreNoGroupWhileOneIsDown(t *testing.T) {
+	needGuests(t)
+	var groups *leading.Groups
+	crash := faults.Entry{Fault: faults.Crash{Target: faults.On(sim.Server(2))}, At: sim.Time(time.Millisecond)}
+	plan := faults.Plan{Version: faults.Version, Semantics: faults.Semantics, Seed: 1, Faults: []faults.Entry{crash}}
+	_, err := simtest.Replay(simtest.Config{}, plan, func(w *sim.World) {
+		for range 2 {
+			id := w.AddServer(showingRoles(primary).Node())
+			w.AddClient(roamer.Node("put", id.String()))
+		}
+		groups = leading.Watch(w)
+	})
+	if err != nil || len(groups.Members()) > 0 {
+		t.Errorf("got the members %v and the error %v", groups.Members(), err)
+	}
+}
+
+func TestAScriptIsolatesNoDatabaseThatIsAlone(t *testing.T) {
+	needGuests(t)
+	plan := passesAndReplays(t, ofElectors(), 1, func(w *sim.World) {
+		electors("none", allElectors...)(w)
+		w.AddServer(showingRoles(primary).Node())
+	})
+	for _, e := range plan.Faults {
+		if cut, ok := e.Fault.(faults.Partition); ok {
+			if len(cut.Groups[0]) != 1 || cut.Groups[0][0] == sim.Server(4) {
+				t.Errorf("the first partition is %v; want one elector alone", cut)
+			}
+			return
+		}
+	}
+	t.Errorf("there is no partition in %v", plan.Faults)
 }
 
 func TestALeaseNeedsAMarginForDrift(t *testing.T) {
