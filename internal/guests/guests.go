@@ -57,7 +57,7 @@ type Machine struct {
 	Moving    bool // its next boot is that of a new container, which may have another address
 	Moves     int  // how often a new container has got another address
 
-	StaleCallers []uint32 // the nodes that have used an earlier address of it, and not its present one since
+	StaleCallers []uint32 // the nodes that have called an earlier address of it, and not its present one since
 
 	// Of a Compose service.
 	Service   string // that has booted last

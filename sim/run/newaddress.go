@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"distsim/faults"
 	"distsim/internal/advice"
@@ -97,6 +98,7 @@ func (t *Trial) describeMove(server sim.NodeID, r *Result) string {
 		text += fmt.Sprintf("%v still calls the old one, and ", sim.NodeID(callers[0]))
 	}
 	f := r.Findings[0]
-	text += cmp.Or(f.Headline, f.Evidence.Fact, "the run violates "+f.Property)
+	detail, _, _ := strings.Cut(f.Detail, "\n")
+	text += cmp.Or(f.Headline, f.Evidence.Fact, detail, "the run violates "+f.Property)
 	return nodenames.Of(r.Trace).In(text) + advice.FailOnMoves.After("; ", t.settings.Audience)
 }

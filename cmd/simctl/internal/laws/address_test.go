@@ -10,8 +10,10 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/advice"
+	"distsim/internal/evidence"
 	"distsim/internal/hunt"
 	"distsim/internal/matrix"
+	"distsim/sim"
 	"distsim/sim/run"
 	"distsim/sim/simtest"
 	"distsim/sim/simtest/sweep"
@@ -63,6 +65,72 @@ func TestSweepAHangAfterAMoveIsAWarning(t *testing.T) {
 	r := runCell(t, moving().openWith(t, impatient, "spins-after-move"), "new address of stock", matrix.Warned)
 	if warnings := r.Coverage.Tolerated; len(warnings) != 1 || !strings.Contains(warnings[0].Text, "is in a busy loop") {
 		t.Errorf("got the warnings %v", warnings)
+	}
+}
+
+// observed is the correct service, with a function that is called after each step.
+func observed(t *testing.T, observe func(*sim.World, sim.NodeID)) hunt.Test {
+	t.Helper()
+	cfg, build := moving().config(t)
+	cfg.Hang = 2 * time.Second
+	test, err := simtest.ForSimctl(cfg, func(w *sim.World) {
+		build(w)
+		w.AddInvariant(sim.Observe(observe))
+	}, advice.Compose)
+	must(t, err)
+	return test
+}
+
+func isMovedStock(w *sim.World, id sim.NodeID) bool {
+	m := w.Internals().Guest(uint32(id))
+	return m != nil && m.Service == "stock" && m.Moves > 0
+}
+
+func TestSweepAStepThatNeverEndsAfterAMoveIsAWarning(t *testing.T) {
+	sweep.Only(t)
+	test := observed(t, func(w *sim.World, id sim.NodeID) {
+		if isMovedStock(w, id) {
+			<-t.Context().Done()
+		}
+	})
+	r := runCell(t, test, "new address of stock", matrix.Warned)
+	if warnings := r.Coverage.Tolerated; len(warnings) != 1 || !strings.Contains(warnings[0].Text, "no progress") {
+		t.Errorf("got the warnings %v", warnings)
+	}
+}
+
+func TestSweepNothingMovesAfterAFailureThatNeedsNoCell(t *testing.T) {
+	sweep.Only(t)
+	fails := false
+	test := observed(t, func(w *sim.World, _ sim.NodeID) {
+		if fails {
+			w.Report(sim.Violation{Property: "always"})
+		}
+	})
+	cells := test.Control(nil).Matrix.Report().Cells
+	move := cells[slices.IndexFunc(cells, func(e matrix.Entry) bool { return e.Column == matrix.NewAddress })]
+	fails = true
+	r, err := test.Run(seeded(int(move.Seed)), run.Options{Cells: matrix.Control{GoesOn: true}})
+	must(t, err)
+	moves := func(a evidence.Attempt) bool { return strings.Contains(a.Reason, "new addresses") }
+	if !r.Verdict().Broken() || slices.ContainsFunc(r.Coverage.Attempts, moves) {
+		t.Errorf("got the causes %q and the attempts %v", causesOf(r), r.Coverage.Attempts)
+	}
+}
+
+func TestSweepACallerThatFindsTheNewAddressIsNoLongerStale(t *testing.T) {
+	sweep.Only(t)
+	var counts []int
+	test := observed(t, func(w *sim.World, _ sim.NodeID) {
+		for _, id := range w.Servers() {
+			if isMovedStock(w, id) {
+				counts = append(counts, len(w.Internals().Guest(uint32(id)).StaleCallers))
+			}
+		}
+	})
+	runCell(t, test, "new address of stock", matrix.Passed)
+	if !slices.Contains(counts, 1) || counts[len(counts)-1] != 0 {
+		t.Errorf("the numbers of stale callers are %v; want one, and then none", slices.Compact(counts))
 	}
 }
 

@@ -68,10 +68,24 @@ func (n *node) fromProgram(a wire.Addr) wire.Addr {
 	case id == 0:
 		return a
 	case a.IP() == present:
-		n.notePresentAddress(id)
 		return a.WithIP(network.Address(id).IP())
 	default:
 		n.noteStaleAddress(id, a.IP(), present)
 		return a.WithIP(nowhere)
+	}
+}
+
+// noteCall keeps the StaleCallers of the server that a program connects or sends a datagram to.
+func (n *node) noteCall(to wire.Addr) {
+	id, present := n.movedServer(to)
+	if id == 0 {
+		return
+	}
+	moved, _ := n.kernel.Peer(uint32(id))
+	switch i := slices.Index(moved.StaleCallers, n.machine.ID); {
+	case i < 0 && to.IP() != present:
+		moved.StaleCallers = append(moved.StaleCallers, n.machine.ID)
+	case i >= 0 && to.IP() == present:
+		moved.StaleCallers = slices.Delete(moved.StaleCallers, i, i+1)
 	}
 }

@@ -87,17 +87,8 @@ func (n *node) noteAnswer(a container.Answer) {
 }
 
 func (n *node) noteStaleAddress(of sim.NodeID, stale, present uint32) {
-	moved, _ := n.kernel.Peer(uint32(of))
-	if !slices.Contains(moved.StaleCallers, n.machine.ID) {
-		moved.StaleCallers = append(moved.StaleCallers, n.machine.ID)
-	}
 	address := network.FormatIP(stale)
 	n.logOnce(address, fmt.Sprintf("uses the stale address %s of %s, whose new container has %s", address, n.kernel.Name(uint32(of)), network.FormatIP(present)))
-}
-
-func (n *node) notePresentAddress(of sim.NodeID) {
-	moved, _ := n.kernel.Peer(uint32(of))
-	moved.StaleCallers = slices.DeleteFunc(moved.StaleCallers, func(id uint32) bool { return id == n.machine.ID })
 }
 
 func (n *node) logOnce(subject, text string) {
