@@ -31,7 +31,7 @@ func percentForms(text string) (forms []string) {
 		"~!*'();/?:@&=+$,#", // encodeURI
 		"~$&+=:@",           // a segment of a path in Go
 		"~$&+,;=",           // a URL's password in Go
-		"~!$&'()*+,",        // the same in JavaScript
+		"~!$%&'()*+,",       // the same in JavaScript
 		"~ +",               // the same in SQLAlchemy
 	} {
 		for _, format := range []string{"%%%02X", "%%%02x"} {

@@ -50,14 +50,14 @@ func TestTheUsualEncodingsOfASecretAreMasked(t *testing.T) {
 
 func TestTheEscapesOfOtherLibrariesAreMasked(t *testing.T) {
 	var m masker
-	m.add("KEY", `a+/ <é="z!`)
+	m.add("KEY", `a+/ <é="z!%`)
 	for library, form := range map[string]string{
-		"JavaScript's URL": `a+%2F%20%3C%C3%A9%3D%22z!`,
-		"SQLAlchemy":       `a+%2F %3C%C3%A9%3D%22z%21`,
-		"encoding/json":    `a+/ \u003cé=\"z!`,
-		"Gson":             `a+/ \u003cé\u003d\"z!`,
-		"System.Text.Json": `a\u002B/ \u003C\u00E9=\u0022z!`,
-		"html/template":    `a&#43;/ &lt;é=&#34;z!`,
+		"JavaScript's URL": `a+%2F%20%3C%C3%A9%3D%22z!%`,
+		"SQLAlchemy":       `a+%2F %3C%C3%A9%3D%22z%21%25`,
+		"encoding/json":    `a+/ \u003cé=\"z!%`,
+		"Gson":             `a+/ \u003cé\u003d\"z!%`,
+		"System.Text.Json": `a\u002B/ \u003C\u00E9=\u0022z!%`,
+		"html/template":    `a&#43;/ &lt;é=&#34;z!%`,
 	} {
 		if got := m.all.MaskString(form); got != "<KEY>" {
 			t.Errorf("the form of %s becomes %s", library, got)
