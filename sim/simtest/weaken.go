@@ -1,7 +1,6 @@
 package simtest
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"runtime"
@@ -64,7 +63,10 @@ func Weaken(t *testing.T, cfg Config, build func(w *sim.World), own ...Weakening
 		ctx, cancel = context.WithTimeout(ctx, o.keepOn)
 		defer cancel()
 	}
-	test.Scenario, test.From, test.To = t.Name(), cmp.Or(o.unsharded, o.from), o.to
+	test.Scenario, test.From, test.To = t.Name(), o.from, o.to
+	if o.shard.Count > 0 {
+		test.From = o.unsharded
+	}
 	if out.Report, err = test.Run(ctx); err != nil {
 		fatalf(t, "simtest: %v", err)
 	}

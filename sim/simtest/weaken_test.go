@@ -120,9 +120,11 @@ func TestALimitOfCPUTimeGivesWeakenNoMoreSeeds(t *testing.T) {
 
 func TestTheFirstShardWeakensWithAllSeeds(t *testing.T) {
 	t.Setenv("SIM_SHARD", "1/4")
-	t.Setenv("SIM_SEEDS", "10-13")
 	cfg, build := pingers(false)
-	if ran := Weaken(t, cfg, build).Report.Ran; ran != 4 {
-		t.Errorf("%d seeds ran, want 4", ran)
+	for _, seeds := range []string{"0-3", "10-13"} {
+		t.Setenv("SIM_SEEDS", seeds)
+		if ran := Weaken(t, cfg, build).Report.Ran; ran != 4 {
+			t.Errorf("%d of the seeds %s ran, want 4", ran, seeds)
+		}
 	}
 }
