@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"distsim/internal/guests"
 	"distsim/sim"
 	"distsim/sim/role"
 )
@@ -24,6 +25,9 @@ type roles struct{ leader, follower, coordinator bool }
 // Watch observes a world from now on.
 func Watch(w *sim.World) *Groups {
 	g := &Groups{w: w}
+	for _, id := range w.Servers() {
+		g.stepped(w, id)
+	}
 	w.AddInvariant(sim.ObserveSends(g.sent), sim.Observe(g.stepped))
 	return g
 }
@@ -41,9 +45,15 @@ func (g *Groups) Leads(leader, other sim.NodeID) bool {
 	if AreTwins(g.w, leader, other) {
 		return follows || !g.hasLed(other)
 	}
-	twins := slices.DeleteFunc(g.w.Servers(), func(id sim.NodeID) bool { return !AreTwins(g.w, id, other) })
-	hasOwnGroup := len(twins) > 1 && slices.ContainsFunc(twins, g.hasLed)
+	alike := slices.DeleteFunc(g.w.Servers(), func(id sim.NodeID) bool { return !g.areAlike(id, other) })
+	hasOwnGroup := len(alike) > 1 && slices.ContainsFunc(alike, g.hasLed) && !slices.Contains(alike, leader)
 	return follows && !hasOwnGroup
+}
+
+// areAlike takes all handlers for one program.
+func (g *Groups) areAlike(a, b sim.NodeID) bool {
+	isHandler := func(id sim.NodeID) bool { return g.w.Internals().Guest(uint32(id)) == nil }
+	return AreTwins(g.w, a, b) || isHandler(a) && isHandler(b)
 }
 
 func (g *Groups) hasLed(id sim.NodeID) bool { return g.past.Of(id).leader }
@@ -65,15 +75,26 @@ func (g *Groups) stepped(w *sim.World, id sim.NodeID) {
 	g.update(id, all)
 }
 
-// sent finds the followers of a program that announces only its leaders.
-func (g *Groups) sent(w *sim.World, from, to sim.NodeID, _ sim.Message) {
-	if !to.IsServer() || g.past.Of(to).follower || !AreTwins(w, from, to) {
+// sent finds the followers of a program that announces only its leaders: they hear from the leader, or send requests,
+// as to a store that holds the lock. A second database that is booting does neither.
+func (g *Groups) sent(_ *sim.World, from, to sim.NodeID, m sim.Message) {
+	g.follow(to, from)
+	if IsRequest(m) {
+		for _, leader := range g.members {
+			g.follow(from, leader)
+		}
+	}
+}
+
+// follow makes a server a follower if it does not lead now, and its twin does.
+func (g *Groups) follow(id, leader sim.NodeID) {
+	if !id.IsServer() || g.past.Of(id).follower || !AreTwins(g.w, id, leader) {
 		return
 	}
-	if ShowsLeader(w, from) && !ShowsLeader(w, to) {
-		all := *g.past.Of(to)
+	if ShowsLeader(g.w, leader) && !ShowsLeader(g.w, id) {
+		all := *g.past.Of(id)
 		all.follower = true
-		g.update(to, all)
+		g.update(id, all)
 	}
 }
 
@@ -96,6 +117,16 @@ func (g *Groups) Coordinates(id sim.NodeID) bool { return g.past.Of(id).coordina
 // ShowsLeader reports whether a server has a leader's role now.
 func ShowsLeader(w *sim.World, id sim.NodeID) bool {
 	return role.Of(w.PeekAt(id, "role").Text) == role.Leader
+}
+
+// IsRequest reports whether a message is data from the side that has opened a TCP connection.
+func IsRequest(m sim.Message) bool {
+	segment, ok := m.(guests.Segment)
+	if !ok || len(segment.NewData()) == 0 {
+		return false
+	}
+	source, _ := segment.Ends()
+	return source%2 == 1
 }
 
 // AreTwins reports whether two nodes are guests that run the same program.

@@ -180,7 +180,7 @@ func internalArrows() []Arrow {
 			"simctl and the process of a go test share it"},
 		{down, []string{"std", "distsim/sim"},
 			"the planners and the runner share its rule"},
-		{leading, []string{"std", "distsim/sim", role},
+		{leading, []string{"std", "distsim/sim", role, guests},
 			"the planners and the measuring of a test must agree on which server leads"},
 		{rounds, []string{"std", "distsim/sim", history, schedule},
 			"it is what a test tells the fault planner, and plans nothing"},

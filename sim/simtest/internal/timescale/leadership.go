@@ -3,7 +3,6 @@ package timescale
 import (
 	"slices"
 
-	"distsim/internal/guests"
 	"distsim/internal/leading"
 	"distsim/sim"
 )
@@ -32,12 +31,7 @@ func (l *leadership) sent(w *sim.World, from, to sim.NodeID, m sim.Message) {
 		l.hasRole[from] = true
 		l.commands[link{from, to}] = true
 	}
-	segment, ok := m.(guests.Segment)
-	if !ok || len(segment.NewData()) == 0 {
-		return
-	}
-	source, _ := segment.Ends()
-	if source%2 == 1 && leading.AreTwins(w, from, to) {
+	if leading.IsRequest(m) && leading.AreTwins(w, from, to) {
 		l.asks[link{from, to}] = w.Invoked() > 0 && w.ClientsDone()
 	}
 }

@@ -169,21 +169,58 @@ func TestAPrimaryLeadsOnlyItsReplicas(t *testing.T) {
 	}
 }
 
-func TestTwoDatabasesAreNoGroupWhileOneIsDown(t *testing.T) {
+// requireGroup runs a world, and compares the members of its groups with some ordinals.
+func requireGroup(t *testing.T, want []int, build func(*sim.World), entries ...faults.Entry) {
+	t.Helper()
 	needGuests(t)
 	var groups *leading.Groups
-	crash := faults.Entry{Fault: faults.Crash{Target: faults.On(sim.Server(2))}, At: sim.Time(time.Millisecond)}
-	plan := faults.Plan{Version: faults.Version, Semantics: faults.Semantics, Seed: 1, Faults: []faults.Entry{crash}}
+	plan := faults.Plan{Version: faults.Version, Semantics: faults.Semantics, Seed: 1, Faults: append([]faults.Entry{}, entries...)}
 	_, err := simtest.Replay(simtest.Config{}, plan, func(w *sim.World) {
+		build(w)
+		groups = leading.Watch(w)
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if !slices.EqualFunc(groups.Members(), want, func(id sim.NodeID, n int) bool { return id == sim.Server(n) }) {
+		t.Errorf("got the members %v, want the servers %v", groups.Members(), want)
+	}
+}
+
+func TestTwoDatabasesAreNoGroupWhileOneIsDown(t *testing.T) {
+	crash := faults.Entry{Fault: faults.Crash{Target: faults.On(sim.Server(2))}, At: sim.Time(time.Millisecond)}
+	requireGroup(t, nil, func(w *sim.World) {
 		for range 2 {
 			id := w.AddServer(showingRoles(primary).Node())
 			w.AddClient(roamer.Node("put", id.String()))
 		}
-		groups = leading.Watch(w)
+	}, crash)
+}
+
+func TestAGroupThatElectsThroughAStoreOutlastsItsFirstLeader(t *testing.T) {
+	requireGroup(t, []int{2, 3}, func(w *sim.World) {
+		w.AddServer(showingRoles(primary).Node())
+		w.AddServer(showingRoles(forwarder).Node("leader"))
+		w.AddServer(showingRoles(forwarder).Node("waiting", "leader"))
+		w.AddClient(roamer.Node("put", "n3"))
 	})
-	if err != nil || len(groups.Members()) > 0 {
-		t.Errorf("got the members %v and the error %v", groups.Members(), err)
-	}
+}
+
+// A handlerInRole only shows its role.
+type handlerInRole string
+
+func (handlerInRole) Step(*sim.Env, sim.NodeID, sim.Message) {}
+
+func (h handlerInRole) View(v *sim.View) { v.Text("role", string(h)) }
+
+func TestADatabaseLeadsNoHandlersThatHaveALeader(t *testing.T) {
+	requireGroup(t, []int{2, 3}, func(w *sim.World) {
+		w.AddServer(showingRoles(primary).Node())
+		for _, role := range []string{"leader", "follower"} {
+			w.AddServer(func() sim.Node { return handlerInRole(role) })
+		}
+		w.AddClient(roamer.Node("put", "n1"))
+	})
 }
 
 func TestAScriptIsolatesNoDatabaseThatIsAlone(t *testing.T) {
