@@ -99,6 +99,11 @@ func TestSweepTimeLimit(t *testing.T) {
 	}
 }
 
+func TestSweepTheFirstSeedRunsAlthoughTimeIsUp(t *testing.T) {
+	sweep.Only(t)
+	newHarness(t).start("simfleet hunt figure-8-own-term --for 1ms -j 1").exits(0, "PASS, no violations in seed 1\\b")
+}
+
 func TestSweepMillionSeeds(t *testing.T) {
 	sweep.Only(t)
 	seeds := testlevel.Pick(t, 0, 100_000, 1_000_000)

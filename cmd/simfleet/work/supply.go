@@ -93,10 +93,11 @@ func (s *supply) offer(ctx context.Context) error {
 	return s.queue.Offer(ctx, item{*h, from, *to})
 }
 
-// cut says where the range that begins at a seed ends. Once time is up only those exist that were cut before.
+// cut says where the range that begins at a seed ends. Once time is up only those exist that were cut before,
+// and the first: on a busy machine a short limit may pass before any seed has begun.
 func (s *supply) cut(ctx context.Context, from uint64) (to *uint64, err error) {
 	h, left := s.hunt, s.hunt.timeLeft()
-	if left <= 0 {
+	if left <= 0 && from != h.From {
 		return broker.Get[uint64](ctx, s.broker, h.key("range", from))
 	}
 	return broker.First(ctx, s.broker, h.key("range", from), from+min(h.To-from, s.size(h.To-from, min(itemTime, left/4))-1))
