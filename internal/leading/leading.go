@@ -79,8 +79,8 @@ func (g *Groups) stepped(w *sim.World, id sim.NodeID) {
 // as to a store that holds the lock. A second database that is booting does neither.
 func (g *Groups) sent(_ *sim.World, from, to sim.NodeID, m sim.Message) {
 	g.follow(to, from)
-	if IsRequest(m) {
-		for _, leader := range g.members {
+	if from.IsServer() && IsRequest(m) {
+		for _, leader := range g.w.Servers() {
 			g.follow(from, leader)
 		}
 	}

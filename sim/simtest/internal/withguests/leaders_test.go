@@ -206,6 +206,15 @@ func TestAGroupThatElectsThroughAStoreOutlastsItsFirstLeader(t *testing.T) {
 	})
 }
 
+func TestAFormerLeaderThatWaitsAgainBelongsToItsSuccessor(t *testing.T) {
+	requireGroup(t, []int{2, 3}, func(w *sim.World) {
+		w.AddServer(showingRoles(primary).Node())
+		w.AddServer(showingRoles(forwarder).Node("leader"))
+		w.AddServer(showingRoles(forwarder).Node("leader", "waiting"))
+		w.AddClient(roamer.Node("put", "n3"))
+	})
+}
+
 // A handlerInRole only shows its role.
 type handlerInRole string
 
