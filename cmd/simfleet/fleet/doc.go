@@ -66,8 +66,8 @@
 //
 //   - A worker runs one go test. Its build covers the compiled and embedded files and the version of Go, but no flags of
 //     the go command, environment variables, or files that the test reads.
-//   - With --for, no range starts once the time is up. Running ones get a lease and two minutes to finish; then the hunt
-//     exits with 2.
+//   - With --for, no range starts once the time is up, except for the first seed. Running ones get a lease and two
+//     minutes to finish; then the hunt exits with 2.
 //   - Hunts of one build share a queue and its --lease, without priorities. A build has at most 65,536 worker threads; the
 //     tests use five workers.
 //   - A result of more than 128 KiB, or half the server's max_payload, goes into the object store.
