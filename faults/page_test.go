@@ -174,7 +174,7 @@ The clients always finish their work. One in eight of the seeds without rounds i
 A test of [guests](guests.md) has time for few seeds. If they talk over TCP, each seed takes the next *recipe* of a table, which has the most productive ones first.
 With only a probe, row 1 follows the last seed of the [fault matrix](runs.md#the-fault-matrix).
 A recipe is a series of [episodes](runs.md#episodes) or a *theme*: one sort of trouble for the whole fault phase. Servers are *replicas* if three or more run one program and talk to each other.
-A server *leads* another if its view shows the ~role~ leader, primary or master, and the other runs the same program and has not only ever led.
+A server *leads* another if its view shows the ~role~ leader, primary or master, and the other runs the same program and has been a follower or has never led.
 It also leads a server of another program that shows a role such as follower or replica, unless that program has a leader and a group of its own.
 One that leads two others and talks to them is an *elected leader*. Without roles, one replica must send two others heartbeats, or exchange requests with both.
 
