@@ -9,7 +9,7 @@ import (
 // completed gives each answered operation that an order leaves out the first place where its answer
 // is right and it changes nothing, as reads do, if that is in time. It returns nil if there is none,
 // or if the order names what there is not.
-func (s completeSpec[S, I, O]) completed(view []history.Op, order []int) []int {
+func (s completeSpec) completed(view []history.Op, order []int) []int {
 	placed := make([]bool, len(view))
 	for _, i := range order {
 		if i < 0 || i >= len(view) || placed[i] {
@@ -29,7 +29,8 @@ func (s completeSpec[S, I, O]) completed(view []history.Op, order []int) []int {
 	}
 	whole := make([]int, 0, len(view))
 	var waiting []int // those that may be placed from here on, by invocation
-	next, state := 0, s.Init()
+	const state, after = 0, 1
+	next, slots := 0, s.start(2)
 	for k := 0; k <= len(order); k++ {
 		for ; next < len(view) && view[next].Invoked <= due[k]; next++ {
 			if o := &view[next]; !placed[next] && o.Outcome == history.OK {
@@ -39,8 +40,8 @@ func (s completeSpec[S, I, O]) completed(view []history.Op, order []int) []int {
 		earliest := uint64(everything) // return of those that go on waiting
 		waiting = slices.DeleteFunc(waiting, func(i int) bool {
 			o := &view[i]
-			after, right := s.Step(state, o.Input.(I), o.Output.(O), true)
-			if right = right && o.Invoked <= earliest && s.Equal(state, after); right {
+			right := slots.step(after, state, o.Input, o.Output, true)
+			if right = right && o.Invoked <= earliest && slots.equal(state, after); right {
 				whole = append(whole, i)
 			} else {
 				earliest = min(earliest, o.Returned)
@@ -54,12 +55,9 @@ func (s completeSpec[S, I, O]) completed(view []history.Op, order []int) []int {
 		if o.Invoked > earliest { // one that waits was over by then: it never gets a place
 			return nil
 		}
-		out, known := o.Output.(O)
-		after, ok := s.Step(state, o.Input.(I), out, known && o.Outcome == history.OK)
-		if !ok {
+		if !slots.step(state, state, o.Input, o.Output, o.Outcome == history.OK) {
 			return nil
 		}
-		state = after
 		whole = append(whole, order[k])
 	}
 	if len(waiting) > 0 {

@@ -7,17 +7,18 @@ import (
 )
 
 // deadEnd is a point of a search from which no order exists.
-type deadEnd[S any] struct {
-	state  S
+type deadEnd struct {
+	state  any
 	window []int32 // the answered operations that can come next
 	used   *use    // the doubtful ones that have a place
 	bits   uint64  // their signature, which rules out most entries of a long list at once
 }
 
 // deadEnds is a cache: a missing entry costs time, and changes no verdict.
-type deadEnds[S any] struct {
-	hash    func(S) uint64
-	byKey   map[uint64][]deadEnd[S]
+type deadEnds struct {
+	hashed  bool // the states have a hash
+	seed    maphash.Seed
+	byKey   map[uint64][]deadEnd
 	count   int
 	numbers int   // in all windows
 	cleaned int32 // how far the search was when old entries were last dropped
@@ -30,8 +31,10 @@ const (
 	deadEndSpan    = 4096    // operations behind the search for which entries are kept
 )
 
-func (e *deadEnds[S]) key(state S, window []int32) uint64 {
-	key := e.hash(state)
+func (d *descent) deadEndKey(state int32, window []int32) (key uint64) {
+	if d.dead.hashed {
+		key = d.slots.hash(state, d.dead.seed)
+	}
 	for _, i := range window {
 		key = key*1099511628211 ^ uint64(i)
 	}
@@ -40,13 +43,13 @@ func (e *deadEnds[S]) key(state S, window []int32) uint64 {
 
 // advance drops the entries that the search has left far behind, so that a long history does not
 // fill the cache. first is its first pending operation.
-func (e *deadEnds[S]) advance(first int32) {
+func (e *deadEnds) advance(first int32) {
 	if first < e.cleaned+deadEndSpan {
 		return
 	}
 	e.cleaned = first
 	for key, list := range e.byKey {
-		e.byKey[key] = slices.DeleteFunc(list, func(end deadEnd[S]) bool {
+		e.byKey[key] = slices.DeleteFunc(list, func(end deadEnd) bool {
 			old := end.window[len(end.window)-1] < first-deadEndSpan
 			if old {
 				e.count, e.numbers = e.count-1, e.numbers-len(end.window)
@@ -60,31 +63,31 @@ func (e *deadEnds[S]) advance(first int32) {
 }
 
 // markDead records that no order exists from here.
-func (d *descent[S, I, O]) markDead(state S) {
+func (d *descent) markDead(state int32) {
 	e := &d.dead
 	if e.count >= mostDeadEnds || e.numbers >= mostDeadWindow {
 		return
 	}
 	if e.byKey == nil {
-		e.byKey = map[uint64][]deadEnd[S]{}
+		e.byKey = map[uint64][]deadEnd{}
 	}
 	window, _ := d.candidates()
-	key := e.key(state, window)
-	e.byKey[key] = append(e.byKey[key], deadEnd[S]{state, slices.Clone(window), d.lastUse(), d.lastUse().signature()})
+	key := d.deadEndKey(state, window)
+	e.byKey[key] = append(e.byKey[key], deadEnd{d.slots.get(state), slices.Clone(window), d.lastUse(), d.lastUse().signature()})
 	e.count, e.numbers = e.count+1, e.numbers+len(window)
 }
 
 // isDead reports whether it is known that no order exists from here: with the same or more
 // doubtful operations to use there was none.
-func (d *descent[S, I, O]) isDead(state S) bool {
+func (d *descent) isDead(state int32) bool {
 	if d.dead.count == 0 {
 		return false
 	}
 	window, _ := d.candidates()
-	ends, unplaced := d.dead.byKey[d.dead.key(state, window)], ^d.lastUse().signature()
+	ends, unplaced := d.dead.byKey[d.deadEndKey(state, window)], ^d.lastUse().signature()
 	for i := len(ends) - 1; i >= 0; i-- { // the latest are the most alike
 		d.compared++
-		if end := &ends[i]; end.bits&unplaced == 0 && slices.Equal(end.window, window) && d.allPlaced(end.used) && d.spec.Equal(end.state, state) {
+		if end := &ends[i]; end.bits&unplaced == 0 && slices.Equal(end.window, window) && d.allPlaced(end.used) && d.slots.equalTo(end.state, state) {
 			return true
 		}
 	}
@@ -92,15 +95,15 @@ func (d *descent[S, I, O]) isDead(state S) bool {
 }
 
 // hasher is the specification's hash, or one for states that are plain values.
-func (s completeSpec[S, I, O]) hasher() func(S) uint64 {
+func (s completeSpec) hasher() func(any) uint64 {
 	switch {
 	case s.Hash != nil:
 		return s.Hash
-	case plain(reflect.TypeFor[S]()):
+	case plain(s.types.state):
 		seed := maphash.MakeSeed()
-		return func(state S) uint64 { return maphash.Comparable(seed, any(state)) }
+		return func(state any) uint64 { return maphash.Comparable(seed, state) }
 	}
-	return func(S) uint64 { return 0 }
+	return func(any) uint64 { return 0 }
 }
 
 // plain reports whether values of a type can always be compared with ==.

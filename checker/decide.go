@@ -38,7 +38,7 @@ func (f finding) after(earlier finding) finding {
 const comparisonsPerStep = 8
 
 // mostComparisons bounds a search of so many steps. Without a Hash, comparisons grow with the square of the steps.
-func (s completeSpec[S, I, O]) mostComparisons(steps int64) int64 {
+func (s completeSpec) mostComparisons(steps int64) int64 {
 	const perStep = 64
 	if !s.opaque() || steps > math.MaxInt64/perStep {
 		return math.MaxInt64
@@ -94,7 +94,7 @@ func (b Budget) rounds(try func(limit int64) (done bool)) {
 }
 
 // decide settles a view without a search, or searches within the budget.
-func (s completeSpec[S, I, O]) decide(view []history.Op, budget Budget) finding {
+func (s completeSpec) decide(view []history.Op, budget Budget) finding {
 	f := s.settle(view, budget)
 	if f.verdict != Unknown {
 		return f
@@ -107,10 +107,10 @@ func (s completeSpec[S, I, O]) decide(view []history.Op, budget Budget) finding 
 }
 
 // search is one round.
-func (s completeSpec[S, I, O]) search(view []history.Op, limit allowance) finding {
+func (s completeSpec) search(view []history.Op, limit allowance) finding {
 	f := s.byDescent(view, limit)
 	if f.verdict == Unknown && !limit.quick && limit.steps >= firstRound && s.opaque() {
-		short := byShortcuts(s.untyped(), view, limit)
+		short := byShortcuts(s, view, limit)
 		if short.verdict == Holds {
 			return short.after(f)
 		}

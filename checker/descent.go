@@ -2,6 +2,7 @@ package checker
 
 import (
 	"cmp"
+	"hash/maphash"
 	"math"
 	"reflect"
 	"slices"
@@ -13,8 +14,8 @@ import (
 // descent searches a legal order depth first (Wing and Gong 1993). It remembers from where no
 // order exists (Lowe 2017): the object's state, and who has a place. The cost of a turn grows with
 // concurrency and with the distinct inputs of unknown outcome, not with the length of the history.
-type descent[S, I, O any] struct {
-	spec     completeSpec[S, I, O]
+type descent struct {
+	spec     completeSpec
 	limit    allowance
 	steps    int64
 	broken   bool // a step was refused for lack of budget
@@ -24,23 +25,23 @@ type descent[S, I, O any] struct {
 	stuck    uint64 // as in finding
 	compared int64  // dead ends
 
-	answered []task[I, O] // by invocation
-	doubtful []task[I, O] // likewise
-	pending  unplaced     // the answered ones without a place
-	deepest  int          // the most answered ones that had a place at once
-	usable   []int32      // the doubtful ones without a place, sorted; of twins only the first
-	used     []*use       // the doubtful ones with a place, in order
-	asAsked  bool         // try what was asked for first, instead of what was answered first
-	path     []turn[S]
-	choices  []choice[S] // those of all turns
-	dead     deadEnds[S]
+	answered []task   // by invocation
+	doubtful []task   // likewise
+	pending  unplaced // the answered ones without a place
+	deepest  int      // the most answered ones that had a place at once
+	usable   []int32  // the doubtful ones without a place, sorted; of twins only the first
+	used     []*use   // the doubtful ones with a place, in order
+	asAsked  bool     // try what was asked for first, instead of what was answered first
+	path     []turn
+	choices  []choice // those of all turns
+	slots    states   // the initial state, those of the choices, and some spare ones
+	dead     deadEnds
 	window   []int32 // memory for candidates
 }
 
 // task is an operation that wants a place.
-type task[I, O any] struct {
-	in         I
-	out        O
+type task struct {
+	in, out    any
 	from, to   uint64
 	looks      bool // it changes no state, though it may tell more about one
 	comparable bool // in and out can be compared with ==
@@ -49,8 +50,8 @@ type task[I, O any] struct {
 }
 
 // turn is a place in the order: the state there, and what can come next.
-type turn[S any] struct {
-	state             S
+type turn struct {
+	state             int32  // its slot
 	until             uint64 // the first return among the pending operations
 	urgent            int32  // the operation that returned then
 	taken             int32  // the operation placed to get here; -1: none
@@ -60,19 +61,23 @@ type turn[S any] struct {
 
 // choice is an operation that can come next, and the state that it leaves. Numbers from
 // len(answered) on are doubtful ones.
-type choice[S any] struct {
+type choice struct {
 	task  int32
 	rank  int32
-	state S
+	state int32 // its slot
 }
 
-// mostChoices bounds the memory of the path: 400 MB if states are strings.
+// mostChoices bounds the memory of the path: 470 MB if states are strings.
 var mostChoices = 1 << 24
 
+// spareSlots is how many states a turn needs besides those of the choices.
+const spareSlots = 4
+
 // byDescent searches within so many steps of the specification.
-func (s completeSpec[S, I, O]) byDescent(view []history.Op, limit allowance) finding {
-	d := &descent[S, I, O]{spec: s, limit: limit, dead: deadEnds[S]{hash: s.hasher()},
-		answered: make([]task[I, O], 0, len(view)), path: make([]turn[S], 0, len(view)), choices: make([]choice[S], 0, len(view))}
+func (s completeSpec) byDescent(view []history.Op, limit allowance) finding {
+	d := &descent{spec: s, limit: limit, slots: s.start(len(view) + spareSlots),
+		dead:     deadEnds{hashed: s.Hash != nil || plain(s.types.state), seed: maphash.MakeSeed()},
+		answered: make([]task, 0, len(view)), path: make([]turn, 0, len(view)), choices: make([]choice, 0, len(view))}
 	d.load(view)
 	d.pending = newUnplaced(len(d.answered))
 	d.findTwins()
@@ -92,21 +97,21 @@ func (s completeSpec[S, I, O]) byDescent(view []history.Op, limit allowance) fin
 }
 
 // load makes tasks of the operations that can influence an answer.
-func (d *descent[S, I, O]) load(view []history.Op) {
-	matters, always := d.spec.mattering(view), plain(reflect.TypeFor[I]()) && plain(reflect.TypeFor[O]())
+func (d *descent) load(view []history.Op) {
+	matters, always := d.spec.mattering(view), plain(d.spec.types.input) && plain(d.spec.types.output)
 	for i := range view {
 		o := &view[i]
-		t := task[I, O]{in: o.Input.(I), from: o.Invoked, to: math.MaxUint64, looks: d.spec.ReadOnly(o.Input.(I))}
+		t := task{in: o.Input, from: o.Invoked, to: math.MaxUint64, looks: d.spec.ReadOnly(o.Input)}
 		t.comparable = always || canCompare(o.Input) && canCompare(o.Output)
 		if o.Outcome == history.OK {
-			t.out, t.to = o.Output.(O), o.Returned
+			t.out, t.to = o.Output, o.Returned
 			d.answered = append(d.answered, t)
 		} else if from, ever := matters(*o); ever {
 			t.from = max(t.from, from)
 			d.doubtful = append(d.doubtful, t)
 		}
 	}
-	slices.SortStableFunc(d.doubtful, func(a, b task[I, O]) int { return cmp.Compare(a.from, b.from) })
+	slices.SortStableFunc(d.doubtful, func(a, b task) int { return cmp.Compare(a.from, b.from) })
 }
 
 func canCompare(x any) bool { return comparableValue(reflect.ValueOf(x)) }
@@ -128,7 +133,7 @@ func comparableValue(v reflect.Value) bool {
 }
 
 // findTwins finds doubtful operations that ask for the same, so that only one is tried.
-func (d *descent[S, I, O]) findTwins() {
+func (d *descent) findTwins() {
 	last := map[any]int{}
 	for i := range d.doubtful {
 		before, seen := 0, false
@@ -148,11 +153,11 @@ func (d *descent[S, I, O]) findTwins() {
 var firstPatience = 1000
 
 // run reports whether a legal order was found.
-func (d *descent[S, I, O]) run() bool {
+func (d *descent) run() bool {
 	if len(d.answered) == 0 {
 		return true
 	}
-	d.enter(d.spec.Init(), -1)
+	d.enter(0, -1)
 	best, since, patience, back := int32(0), 0, firstPatience, 32
 	for len(d.path) > 0 && !d.broken {
 		if since++; d.pending.first() > best {
@@ -182,7 +187,7 @@ func (d *descent[S, I, O]) run() bool {
 
 // nextChoice takes a choice of the last turn. Doubtful operations rank last and are rarely needed,
 // so they are listed only when the answered ones have failed, unless the order is by invocation.
-func (d *descent[S, I, O]) nextChoice() (c choice[S], ok bool) {
+func (d *descent) nextChoice() (c choice, ok bool) {
 	at := &d.path[len(d.path)-1]
 	if !at.listed && (at.next == at.last || d.asAsked && at.next == at.begin) {
 		d.listDoubtful(at)
@@ -194,18 +199,18 @@ func (d *descent[S, I, O]) nextChoice() (c choice[S], ok bool) {
 	return d.choices[at.next-1], true
 }
 
-func (d *descent[S, I, O]) task(i int32) *task[I, O] {
+func (d *descent) task(i int32) *task {
 	if d.isDoubtful(i) {
 		return &d.doubtful[int(i)-len(d.answered)]
 	}
 	return &d.answered[i]
 }
 
-func (d *descent[S, I, O]) isDoubtful(task int32) bool { return int(task) >= len(d.answered) }
+func (d *descent) isDoubtful(task int32) bool { return int(task) >= len(d.answered) }
 
 // leave goes back from a turn without choices. Where all were tried, no order exists: after a
 // doubtful operation, needed has left some out.
-func (d *descent[S, I, O]) leave() {
+func (d *descent) leave() {
 	if at := &d.path[len(d.path)-1]; !d.isDoubtful(at.taken) {
 		d.markDead(at.state)
 	}
@@ -213,7 +218,7 @@ func (d *descent[S, I, O]) leave() {
 }
 
 // pop undoes the last turn.
-func (d *descent[S, I, O]) pop() {
+func (d *descent) pop() {
 	at := d.path[len(d.path)-1]
 	d.path, d.choices = d.path[:len(d.path)-1], d.choices[:at.begin]
 	if at.taken >= 0 {
@@ -223,7 +228,7 @@ func (d *descent[S, I, O]) pop() {
 
 // goBack gives up so many places, and begins again there in another order: the search may have
 // lost its way long before it noticed.
-func (d *descent[S, I, O]) goBack(places int) {
+func (d *descent) goBack(places int) {
 	for range places {
 		d.pop()
 	}
@@ -233,53 +238,61 @@ func (d *descent[S, I, O]) goBack(places int) {
 	d.sort(d.choices[at.begin:at.last])
 }
 
-// step asks the specification.
-func (d *descent[S, I, O]) step(state S, t *task[I, O]) (next S, ok bool) {
+// spare is the first slot that no choice has.
+func (d *descent) spare() int32 { return int32(len(d.choices)) + 1 }
+
+// step asks the specification, and puts the state after the operation into the slot next.
+func (d *descent) step(next, state int32, t *task) bool {
 	if limit := d.limit.steps + d.limit.perOp*int64(d.deepest); d.steps >= limit || d.compared > limit && d.compared > d.spec.mostComparisons(limit) {
 		d.broken = true
-		return next, false
+		return false
 	}
 	d.steps++
 	steps.Count(d.steps)
-	return d.spec.Step(state, t.in, t.out, t.to != math.MaxUint64)
+	return d.slots.step(next, state, t.in, t.out, t.to != math.MaxUint64)
 }
 
 // enter begins a turn, and lists the answered operations that can come next.
-func (d *descent[S, I, O]) enter(state S, taken int32) {
+func (d *descent) enter(state, taken int32) {
 	if len(d.choices) > mostChoices {
 		d.broken, d.full = true, true
 		return
 	}
 	begin := int32(len(d.choices))
-	d.path = append(d.path, turn[S]{state: state, taken: taken, begin: begin, next: begin})
+	d.path = append(d.path, turn{state: state, taken: taken, begin: begin, next: begin})
 	at := &d.path[len(d.path)-1]
 	window, urgent := d.candidates()
 	at.urgent, at.until = urgent, d.answered[urgent].to
 	d.stuck = max(d.stuck, at.until)
 	for _, i := range window {
 		t := &d.answered[i]
-		next, ok := d.step(state, t)
-		if !ok || !d.needed(at, i, next) {
+		next := d.spare()
+		if !d.step(next, state, t) || !d.needed(at, i, next) {
 			continue
 		}
-		if t.looks && d.spec.Equal(next, state) { // it may as well be now
-			d.choices = append(d.choices[:begin], choice[S]{task: i, state: next})
+		if t.looks && d.slots.equal(next, state) { // it may as well be now
+			d.choices = d.choices[:begin]
+			if next != d.spare() {
+				d.slots.copy(d.spare(), next)
+			}
+			d.choices = append(d.choices, choice{task: i, state: d.spare()})
 			at.last, at.listed = begin+1, true
 			return
 		}
-		d.offer(at, choice[S]{i, 1, next})
+		d.offer(at, choice{i, 1, next})
 	}
 	d.rank(at, begin)
 }
 
 // offer adds an answered operation to the last turn. Of those with the same input and answer only
 // the first to return is tried: in any order they can change places so that it goes first.
-func (d *descent[S, I, O]) offer(at *turn[S], c choice[S]) {
+func (d *descent) offer(at *turn, c choice) {
 	t := &d.answered[c.task]
 	for i := int(at.begin); t.comparable && i < len(d.choices); i++ {
-		if other := &d.answered[d.choices[i].task]; other.comparable && any(other.in) == any(t.in) && any(other.out) == any(t.out) {
+		if other := &d.answered[d.choices[i].task]; other.comparable && other.in == t.in && other.out == t.out {
 			if t.to < other.to {
-				d.choices[i] = c
+				d.slots.copy(d.choices[i].state, c.state)
+				d.choices[i].task = c.task
 			}
 			return
 		}
@@ -288,12 +301,13 @@ func (d *descent[S, I, O]) offer(at *turn[S], c choice[S]) {
 }
 
 // listDoubtful adds operations that were never answered to the last turn, where they change something.
-func (d *descent[S, I, O]) listDoubtful(at *turn[S]) {
+func (d *descent) listDoubtful(at *turn) {
 	at.listed = true
 	for _, i := range d.begun(at.until) {
-		next, ok := d.step(at.state, &d.doubtful[i])
-		if number := int32(len(d.answered)) + i; ok && !d.spec.Equal(next, at.state) && d.needed(at, number, next) {
-			d.choices = append(d.choices, choice[S]{number, 2, next})
+		next := d.spare()
+		ok := d.step(next, at.state, &d.doubtful[i])
+		if number := int32(len(d.answered)) + i; ok && !d.slots.equal(next, at.state) && d.needed(at, number, next) {
+			d.choices = append(d.choices, choice{number, 2, next})
 		}
 	}
 	d.rank(at, at.last)
@@ -301,46 +315,46 @@ func (d *descent[S, I, O]) listDoubtful(at *turn[S]) {
 
 // needed reports whether an operation needs the doubtful one that led to the last turn. If not,
 // that one can come later or not at all, which is tried elsewhere.
-func (d *descent[S, I, O]) needed(at *turn[S], task int32, next S) bool {
+func (d *descent) needed(at *turn, task, next int32) bool {
 	if !d.isDoubtful(at.taken) {
 		return true
 	}
 	before := d.path[len(d.path)-2].state
-	other, ok := d.step(before, d.task(task))
-	if !ok {
+	other := next + 1
+	if !d.step(other, before, d.task(task)) {
 		return true
 	}
-	if d.spec.Equal(other, next) {
+	if d.slots.equal(other, next) {
 		return false
 	}
 	if task > at.taken { // of two doubtful ones that can change places, the first goes first
 		return true
 	}
-	swapped, ok := d.step(other, d.task(at.taken))
-	return !ok || !d.spec.Equal(swapped, next)
+	swapped := other + 1
+	return !d.step(swapped, other, d.task(at.taken)) || !d.slots.equal(swapped, next)
 }
 
 // rank adds the new choices, from an index on, to the last turn, and sorts those that are left:
 // first what leaves the state as it is, then what lets the operation that was answered first have
 // its place, then by the time of the answer.
-func (d *descent[S, I, O]) rank(at *turn[S], from int32) {
+func (d *descent) rank(at *turn, from int32) {
 	at.last = int32(len(d.choices))
 	if at.last-at.next < 2 {
 		return
 	}
 	for i := from; i < at.last; i++ {
 		c := &d.choices[i]
-		if d.spec.Equal(c.state, at.state) || c.task == at.urgent {
+		if d.slots.equal(c.state, at.state) || c.task == at.urgent {
 			c.rank = 0
-		} else if _, ok := d.step(c.state, &d.answered[at.urgent]); ok {
+		} else if d.step(d.spare(), c.state, &d.answered[at.urgent]) {
 			c.rank--
 		}
 	}
 	d.sort(d.choices[at.next:])
 }
 
-func (d *descent[S, I, O]) sort(list []choice[S]) {
-	slices.SortStableFunc(list, func(a, b choice[S]) int {
+func (d *descent) sort(list []choice) {
+	slices.SortStableFunc(list, func(a, b choice) int {
 		if d.asAsked {
 			return cmp.Compare(d.task(a.task).from, d.task(b.task).from)
 		}

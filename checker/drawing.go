@@ -21,33 +21,31 @@ func withDrawing(results []Result, source *visualize.Source) []Result {
 }
 
 // drawn are the partitions of a valid history, for Porcupine's visualization.
-func (s completeSpec[S, I, O]) drawn(h []history.Op) []visualize.Part {
-	partitions, hash := s.partition(h, byInvocation(h)), s.hasher()
-	typed := as[S]
+func (s completeSpec) drawn(h []history.Op) []visualize.Part {
+	partitions := s.partition(h, byInvocation(h))
 	part := visualize.Part{
-		Init: func() any { return s.Init() },
+		Init: s.Init,
 		Step: func(state any, o *history.Op) (any, bool) {
-			out, known := o.Output.(O)
-			return s.Step(typed(state), o.Input.(I), out, known)
+			return s.Step(state, o.Input, o.Output, o.Outcome == history.OK)
 		},
-		Equal:             func(a, b any) bool { return s.Equal(typed(a), typed(b)) },
-		Hash:              func(state any) uint64 { return hash(typed(state)) },
+		Equal:             s.Equal,
+		Hash:              s.hasher(),
 		DescribeOperation: s.label,
 		DescribeState:     func(state any) string { return fmt.Sprintf("%+v", state) },
 	}
 	parts := make([]visualize.Part, len(partitions.keys))
 	for i := range parts {
-		q := inquiry[S, I, O]{spec: s, ops: partitions.take(i)}
+		q := inquiry{spec: s, ops: partitions.take(i)}
 		part.Ops = q.view(everything, nil)
 		parts[i] = part
 	}
 	return parts
 }
 
-func (s completeSpec[S, I, O]) label(o *history.Op) string {
+func (s completeSpec) label(o *history.Op) string {
 	op := *o
 	if s.Describe != nil {
-		op.Asked = s.Describe(op.Input.(I))
+		op.Asked = s.Describe(op.Input)
 	}
 	return op.String()
 }

@@ -12,11 +12,11 @@ import (
 
 // explain finds the answer that made the history impossible, and words for it:
 // the specification's own if it has any, else the general ones.
-func (q *inquiry[S, I, O]) explain(found finding) Explanation {
+func (q *inquiry) explain(found finding) Explanation {
 	if q.spec.Describe != nil {
 		q.ops = slices.Clone(q.ops)
 		for i := range q.ops {
-			q.ops[i].Asked = q.spec.Describe(q.ops[i].Input.(I))
+			q.ops[i].Asked = q.spec.Describe(q.ops[i].Input)
 		}
 	}
 	culprit := q.culprit(found)
@@ -43,7 +43,7 @@ func (q *inquiry[S, I, O]) explain(found finding) Explanation {
 // before reach are known to be orderable, so few steps are needed. A prefix too
 // hard to decide counts as orderable: the prefix found is impossible all the
 // same, only perhaps not the shortest.
-func (q *inquiry[S, I, O]) culprit(found finding) history.Op {
+func (q *inquiry) culprit(found finding) history.Op {
 	if found.refuted != nil { // shorter prefixes are as hard to search as the whole
 		return q.named(found.refuted[:1])[0]
 	}
@@ -59,7 +59,7 @@ func (q *inquiry[S, I, O]) culprit(found finding) history.Op {
 }
 
 // named returns the operations with these names, by invocation.
-func (q *inquiry[S, I, O]) named(ids []history.ID) (list []history.Op) {
+func (q *inquiry) named(ids []history.ID) (list []history.Op) {
 	for _, o := range q.ops {
 		if slices.Contains(ids, o.ID) {
 			list = append(list, o)
@@ -69,13 +69,13 @@ func (q *inquiry[S, I, O]) named(ids []history.ID) (list []history.Op) {
 }
 
 // impossible reports that the prefix that ends at a moment has no legal order.
-func (q *inquiry[S, I, O]) impossible(until uint64) bool {
+func (q *inquiry) impossible(until uint64) bool {
 	found := q.spec.decide(q.view(until, nil), q.budget)
 	q.work += found.work
 	return found.verdict == Violated
 }
 
-func (q *inquiry[S, I, O]) answersUntil(until uint64) []history.Op {
+func (q *inquiry) answersUntil(until uint64) []history.Op {
 	var list []history.Op
 	for _, o := range q.ops {
 		if o.Outcome == history.OK && o.Returned <= until {
@@ -88,7 +88,7 @@ func (q *inquiry[S, I, O]) answersUntil(until uint64) []history.Op {
 const whateverOthers = ", whatever the others returned"
 
 // generalExplanation says that the answers of the culprit and of others exclude each other.
-func (q *inquiry[S, I, O]) generalExplanation(culprit history.Op, others []history.Op) Explanation {
+func (q *inquiry) generalExplanation(culprit history.Op, others []history.Op) Explanation {
 	n := len(q.view(culprit.Returned, nil))
 	e := Explanation{
 		Anomaly: "unexplainable answer",
@@ -117,7 +117,7 @@ const (
 // core returns the answers that are needed for the contradiction with the
 // culprit's, by invocation: none can be spared, as far as the budget reached. It puts ever smaller groups of the others in doubt
 // and keeps them there as long as no order exists even so.
-func (q *inquiry[S, I, O]) core(culprit history.Op) []history.Op {
+func (q *inquiry) core(culprit history.Op) []history.Op {
 	needed := q.answersUntil(culprit.Returned)
 	needed = slices.DeleteFunc(needed, func(o history.Op) bool { return o.ID == culprit.ID })
 	left := min(coreBudget, Budget(q.budget.steps()))
@@ -137,7 +137,7 @@ func (q *inquiry[S, I, O]) core(culprit history.Op) []history.Op {
 
 // spared adds the group to the doubted answers if the contradiction survives,
 // and takes the steps this needed off what is left.
-func (q *inquiry[S, I, O]) spared(until uint64, doubted map[history.ID]bool, group []history.Op, left *Budget) bool {
+func (q *inquiry) spared(until uint64, doubted map[history.ID]bool, group []history.Op, left *Budget) bool {
 	for i := range group {
 		doubted[group[i].ID] = true
 	}

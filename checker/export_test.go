@@ -10,11 +10,11 @@ import (
 
 // Decide is the verdict on a history of one object alone, without words for a violation.
 func Decide[S, I, O any](h []history.Op, spec Spec[S, I, O]) Verdict {
-	s, err := withDefaults(spec)
+	s, err := withDefaults(erase(spec))
 	if err != nil {
 		panic(err)
 	}
-	q := inquiry[S, I, O]{spec: s, ops: h}
+	q := inquiry{spec: s, ops: h}
 	if f := s.settle(h, 0); f.verdict != Unknown {
 		return f.verdict
 	}
@@ -30,21 +30,21 @@ func SetPatience(places int) (reset func()) {
 
 // ByDescent is the verdict of our own search alone.
 func ByDescent[S, I, O any](h []history.Op, spec Spec[S, I, O]) Verdict {
-	s, err := withDefaults(spec)
+	s, err := withDefaults(erase(spec))
 	if err != nil {
 		panic(err)
 	}
-	q := inquiry[S, I, O]{spec: s, ops: h}
+	q := inquiry{spec: s, ops: h}
 	return s.byDescent(q.view(everything, nil), allowance{steps: 1_000_000}).verdict
 }
 
 // ByPorcupine is the verdict of Porcupine alone.
 func ByPorcupine[S, I, O any](h []history.Op, spec Spec[S, I, O], limit int64) Verdict {
-	s, err := withDefaults(spec)
+	s, err := withDefaults(erase(spec))
 	if err != nil {
 		panic(err)
 	}
-	q := inquiry[S, I, O]{spec: s, ops: h}
+	q := inquiry{spec: s, ops: h}
 	return s.byPorcupine(q.view(everything, nil), limit).verdict
 }
 
@@ -58,7 +58,7 @@ func SetMemory(choices int, porcupineBytes int64) (reset func()) {
 // ByGuidance is the result of the guided search alone, for a model without partitions.
 func ByGuidance(h []history.Op, model porcupine.Model, unknown any) (holds, suspect bool) {
 	p := (&userModel{Model: model, h: h, seed: maphash.MakeSeed(), unknown: unknown, declared: true}).partitions()[0]
-	s, _ := withDefaults(p.spec())
-	f := byGuidance(s.untyped(), p.ops, allowance{steps: 1_000_000})
+	s, _ := withDefaults(erase(p.spec()))
+	f := byGuidance(s, p.ops, allowance{steps: 1_000_000})
 	return f.verdict == Holds, f.suspicion != ""
 }

@@ -19,13 +19,13 @@ func jumble() []history.Op {
 // What goes wrong in a specification that Porcupine calls reaches the caller: a panic with its
 // stack, and t.Fatal as the end of the test.
 func TestFaultsOfASpecification(t *testing.T) {
-	faulty := func(fault func()) completeSpec[int, int, int] {
-		s, err := withDefaults(Spec[int, int, int]{Init: func() int { return 0 }, Step: func(s, in, _ int, _ bool) (int, bool) {
+	faulty := func(fault func()) completeSpec {
+		s, err := withDefaults(erase(Spec[int, int, int]{Init: func() int { return 0 }, Step: func(s, in, _ int, _ bool) (int, bool) {
 			if in == 3 {
 				fault()
 			}
 			return s + in, true
-		}})
+		}}))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -13,31 +13,17 @@ import (
 // Searching a prefix of the history is no shortcut: a search never gets past the first impossible answer, so it already
 // costs no more than the shortest prefix without an order.
 
-// anySpec is a specification without its types, so that code for it is compiled only once.
-type anySpec = completeSpec[any, any, any]
-
 // opaque reports whether the specification tells the search nothing about its operations, as is usual for a user's own.
-func (s completeSpec[S, I, O]) opaque() bool {
+func (s completeSpec) opaque() bool {
 	return s.Matters == nil && s.Order == nil && s.Culprit == nil
 }
 
-func (s completeSpec[S, I, O]) untyped() anySpec {
-	hash := s.hasher()
-	return anySpec{
-		Init: func() any { return s.Init() },
-		Step: func(state, in, out any, known bool) (any, bool) {
-			return s.Step(as[S](state), in.(I), as[O](out), known)
-		},
-		Equal:    func(a, b any) bool { return s.Equal(as[S](a), as[S](b)) },
-		Hash:     func(state any) uint64 { return hash(as[S](state)) },
-		ReadOnly: func(in any) bool { return s.ReadOnly(in.(I)) },
-	}
-}
-
-// as is a type assertion that turns nil into the zero value.
-func as[T any](x any) T {
-	value, _ := x.(T)
-	return value
+// withStates returns a specification of the same operations, with the Init, Step, Equal and Hash of another.
+func (s completeSpec) withStates(other Spec[any, any, any]) completeSpec {
+	derived := erase(other)
+	derived.ReadOnly = s.ReadOnly
+	derived.types.input, derived.types.output = s.types.input, s.types.output
+	return derived
 }
 
 // ofShortcut is the part of a round's allowance that a search of only some orders gets.
@@ -47,7 +33,7 @@ func (a allowance) ofShortcut() allowance {
 }
 
 // byShortcuts returns Holds or Unknown.
-func byShortcuts(s anySpec, view []history.Op, limit allowance) finding {
+func byShortcuts(s completeSpec, view []history.Op, limit allowance) finding {
 	f := byGuidance(s, view, limit)
 	if f.verdict == Holds || f.suspicion != "" {
 		return f
@@ -56,7 +42,7 @@ func byShortcuts(s anySpec, view []history.Op, limit allowance) finding {
 }
 
 // byGuidance returns Holds or Unknown.
-func byGuidance(s anySpec, view []history.Op, limit allowance) finding {
+func byGuidance(s completeSpec, view []history.Op, limit allowance) finding {
 	f := guided(s, view).byDescent(view, limit.ofShortcut())
 	if f.verdict == Violated && actsAsStore(s, view) {
 		f.suspicion = "the model acts like a store with get, put and append, for which an answer is impossible; check with spec.KV to be sure"
@@ -76,7 +62,7 @@ type guidedState struct {
 
 // guided follows the outputs: an operation of unknown outcome may only produce texts with which some output begins,
 // and all hidden states count as one. For get, put and append, that loses no history that has a legal order.
-func guided(s anySpec, view []history.Op) anySpec {
+func guided(s completeSpec, view []history.Op) completeSpec {
 	var shown []string
 	for i := range view {
 		shown = append(shown, textsOf(outputOf(&view[i]))...)
@@ -86,7 +72,8 @@ func guided(s anySpec, view []history.Op) anySpec {
 		i, _ := slices.BinarySearch(shown, text)
 		return i < len(shown) && strings.HasPrefix(shown[i], text)
 	}
-	g := s
+	var g Spec[any, any, any]
+	hash := s.hasher()
 	g.Init = func() any { return &guidedState{state: s.Init()} }
 	g.Step = func(state, in, out any, known bool) (any, bool) {
 		from := state.(*guidedState)
@@ -105,11 +92,11 @@ func guided(s anySpec, view []history.Op) anySpec {
 	}
 	g.Hash = func(state any) uint64 {
 		if at := state.(*guidedState); !at.hidden {
-			return s.Hash(at.state)
+			return hash(at.state)
 		}
 		return 0
 	}
-	return g
+	return s.withStates(g)
 }
 
 // outputOf is the output as the client recorded it.
@@ -122,7 +109,7 @@ func outputOf(o *history.Op) any {
 
 // actsAsStringStore reports whether each operation reads, replaces or appends to the state, which is a string.
 // It tries only a few states, so this is no proof.
-func actsAsStringStore(s anySpec, view []history.Op) bool {
+func actsAsStringStore(s completeSpec, view []history.Op) bool {
 	for i := range view {
 		o := &view[i]
 		reads := func(text string) bool {
@@ -142,7 +129,7 @@ func actsAsStringStore(s anySpec, view []history.Op) bool {
 
 // actsAsStore also covers texts within a state, as in a map. Such a state cannot be invented, so it applies the
 // operations in turn: each must set or append what it writes to the initial state, and some output must show that.
-func actsAsStore(s anySpec, view []history.Op) bool {
+func actsAsStore(s completeSpec, view []history.Op) bool {
 	var written, shown []string
 	state := s.Init()
 	if _, ok := state.(string); ok {
@@ -174,7 +161,7 @@ func actsAsStore(s anySpec, view []history.Op) bool {
 }
 
 // tryStep is a step that no order need have, so a panic counts as a rejection.
-func tryStep(s anySpec, state any, o *history.Op) (next any, ok bool) {
+func tryStep(s completeSpec, state any, o *history.Op) (next any, ok bool) {
 	defer func() { _ = recover() }()
 	if c, ok := o.Input.(modelCall); ok {
 		return c.model.probe(state, c.in, c.out)

@@ -65,7 +65,7 @@ func unwrapped(o history.Op) history.Op {
 
 // drawn is the partition with the model's descriptions.
 func (p *modelPart) drawn() visualize.Part {
-	s, _ := withDefaults(p.spec()) // it has all that is required
+	s, _ := withDefaults(erase(p.spec())) // it has all that is required
 	part := s.drawn(p.ops)[0]
 	part.DescribeOperation = func(o *history.Op) string { return unwrapped(*o).String() }
 	if p.model.DescribeState != nil {

@@ -5,7 +5,7 @@ import "distsim/sim/history"
 // settle asks the specification for an order of the operations, then the protocol, and checks
 // it. The verdict is Unknown if there is no answer to rely on. Checking takes a step for each
 // operation, which only a budget smaller than the default can forbid: this never takes long.
-func (s completeSpec[S, I, O]) settle(view []history.Op, budget Budget) finding {
+func (s completeSpec) settle(view []history.Op, budget Budget) finding {
 	if budget > 0 && budget < DefaultBudget && int(budget) < len(view) {
 		return finding{}
 	}
@@ -24,7 +24,7 @@ func (s completeSpec[S, I, O]) settle(view []history.Op, budget Budget) finding 
 }
 
 // nearlyLegal reports whether an order is legal once the operations that it leaves out have a place.
-func (s completeSpec[S, I, O]) nearlyLegal(view []history.Op, order []int) bool {
+func (s completeSpec) nearlyLegal(view []history.Op, order []int) bool {
 	order = s.completed(view, order)
 	return order != nil && s.legal(view, order)
 }
@@ -32,10 +32,10 @@ func (s completeSpec[S, I, O]) nearlyLegal(view []history.Op, order []int) bool 
 // legal reports whether an order explains every answer: it has each answered operation once and
 // no other twice, none comes after one that began when it was over, and the specification
 // takes them one after the other.
-func (s completeSpec[S, I, O]) legal(view []history.Op, order []int) bool {
+func (s completeSpec) legal(view []history.Op, order []int) bool {
 	placed, answers := make([]bool, len(view)), 0
 	latest := uint64(0) // invocation so far
-	state := s.Init()
+	state := s.start(1)
 	for _, i := range order {
 		if i < 0 || i >= len(view) || placed[i] {
 			return false
@@ -45,8 +45,7 @@ func (s completeSpec[S, I, O]) legal(view []history.Op, order []int) bool {
 		if o.Outcome == history.Failed {
 			return false
 		}
-		out, known := o.Output.(O)
-		known = known && o.Outcome == history.OK
+		known := o.Outcome == history.OK
 		if known {
 			answers++
 			if o.Returned < latest {
@@ -54,11 +53,9 @@ func (s completeSpec[S, I, O]) legal(view []history.Op, order []int) bool {
 			}
 		}
 		latest = max(latest, o.Invoked)
-		next, ok := s.Step(state, o.Input.(I), out, known)
-		if !ok {
+		if !state.step(0, 0, o.Input, o.Output, known) {
 			return false
 		}
-		state = next
 	}
 	for i := range view {
 		if view[i].Outcome == history.OK {

@@ -18,13 +18,13 @@ type partitions struct {
 }
 
 // partition splits a history. order is that of its invocations.
-func (s completeSpec[S, I, O]) partition(h []history.Op, order []int) *partitions {
+func (s completeSpec) partition(h []history.Op, order []int) *partitions {
 	p := &partitions{h: h}
 	number := map[string]int32{} // of a key, as they come
 	of := make([]int32, len(h))  // by operation: the number of its key
 	var size []int
 	for i := range h {
-		key := s.Partition(h[i].Input.(I))
+		key := s.Partition(h[i].Input)
 		n, ok := number[key]
 		if !ok {
 			n = int32(len(size))

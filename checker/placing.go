@@ -52,7 +52,7 @@ func (u *use) signature() uint64 {
 }
 
 // lastUse is the set of doubtful operations that have a place; nil if it is empty.
-func (d *descent[S, I, O]) lastUse() *use {
+func (d *descent) lastUse() *use {
 	if len(d.used) == 0 {
 		return nil
 	}
@@ -61,7 +61,7 @@ func (d *descent[S, I, O]) lastUse() *use {
 
 // allPlaced reports whether all operations of a set have a place. It stops where the set joins the
 // current order.
-func (d *descent[S, I, O]) allPlaced(set *use) bool {
+func (d *descent) allPlaced(set *use) bool {
 	for u := set; u != nil && (int(u.index) >= len(d.used) || d.used[u.index] != u); u = u.before {
 		if !d.doubtful[u.doubtful].placed {
 			return false
@@ -71,7 +71,7 @@ func (d *descent[S, I, O]) allPlaced(set *use) bool {
 }
 
 // place appends an operation to the order.
-func (d *descent[S, I, O]) place(task int32) {
+func (d *descent) place(task int32) {
 	t := d.task(task)
 	t.placed = true
 	d.reach = max(d.reach, t.from)
@@ -89,7 +89,7 @@ func (d *descent[S, I, O]) place(task int32) {
 }
 
 // unplace undoes the last call of place.
-func (d *descent[S, I, O]) unplace(task int32) {
+func (d *descent) unplace(task int32) {
 	t := d.task(task)
 	t.placed = false
 	if !d.isDoubtful(task) {
@@ -104,7 +104,7 @@ func (d *descent[S, I, O]) unplace(task int32) {
 }
 
 // begun are the usable doubtful operations that began by a moment, or the latest of them.
-func (d *descent[S, I, O]) begun(until uint64) []int32 {
+func (d *descent) begun(until uint64) []int32 {
 	n := sort.Search(len(d.usable), func(i int) bool { return d.doubtful[d.usable[i]].from > until })
 	if recent := d.limit.recent; recent > 0 && n > recent {
 		d.skipped = true
@@ -126,7 +126,7 @@ func without(sorted []int32, x int32) []int32 {
 // candidates are the pending operations that began by the first return among all pending ones, that
 // of urgent: only they can come next. All others that began by then have a place, and no later one
 // has, so the list also identifies the placed ones. It is valid until the next call.
-func (d *descent[S, I, O]) candidates() (window []int32, urgent int32) {
+func (d *descent) candidates() (window []int32, urgent int32) {
 	d.window = d.window[:0]
 	until := uint64(math.MaxUint64)
 	for i := d.pending.first(); int(i) < len(d.answered) && d.answered[i].from <= until; i = d.pending.next[i] {

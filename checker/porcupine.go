@@ -13,8 +13,10 @@ import (
 // time. That is sound: a legal order found is made of steps really taken, and
 // "no legal order" is believed only if no step was ever refused for lack of
 // budget.
-type porcupineRun[S, I, O any] struct {
-	spec     completeSpec[S, I, O]
+type porcupineRun struct {
+	spec     completeSpec
+	slots    states // for one step
+	loaded   *place // the place whose state is in slot 0
 	limit    int64
 	steps    int64
 	compared int64 // states, which takes most of the time without a Hash
@@ -28,9 +30,9 @@ type porcupineRun[S, I, O any] struct {
 
 // call is one operation as the model sees it, passed to Porcupine by pointer so
 // that nothing is boxed.
-type call[I, O any] struct {
-	in   I
-	out  O
+type call struct {
+	in   any
+	out  any
 	from uint64 // when it was invoked or, in doubt, begins to matter
 	kind callKind
 }
@@ -48,8 +50,8 @@ const (
 
 // place is a point of the search: the object's state, and whether the end has
 // come.
-type place[S any] struct {
-	state S
+type place struct {
+	state any
 	over  bool
 }
 
@@ -70,9 +72,11 @@ func porcupineCanReach(depth, ops int, limit int64) bool {
 }
 
 // byPorcupine searches within the budget.
-func (s completeSpec[S, I, O]) byPorcupine(view []history.Op, limit int64) finding {
-	run := &porcupineRun[S, I, O]{spec: s, limit: limit, room: porcupineRoom(len(view)), guard: newGuard(), mostCompared: s.mostComparisons(limit)}
-	first := &place[S]{state: s.Init()} // here, because Porcupine's goroutine must not panic
+func (s completeSpec) byPorcupine(view []history.Op, limit int64) finding {
+	run := &porcupineRun{spec: s, limit: limit, room: porcupineRoom(len(view)), guard: newGuard(), mostCompared: s.mostComparisons(limit)}
+	run.slots = s.start(2) // here, because Porcupine's goroutine must not panic
+	first := &place{state: run.slots.get(0)}
+	run.loaded = first
 	model := porcupine.Model{
 		Init:  func() any { return first },
 		Step:  run.step,
@@ -94,7 +98,7 @@ func (s completeSpec[S, I, O]) byPorcupine(view []history.Op, limit int64) findi
 	return f
 }
 
-func (r *porcupineRun[S, I, O]) step(state, input, _ any) (ok bool, next any) {
+func (r *porcupineRun) step(state, input, _ any) (ok bool, next any) {
 	if r.steps >= r.limit || r.compared > r.mostCompared || r.room <= 0 || r.guard.fault != nil {
 		r.broken = true
 		return false, nil
@@ -111,32 +115,37 @@ func (r *porcupineRun[S, I, O]) step(state, input, _ any) (ok bool, next any) {
 	return ok, next
 }
 
-func (r *porcupineRun[S, I, O]) take(state, input any) (bool, any) {
-	at, c := state.(*place[S]), input.(*call[I, O])
+func (r *porcupineRun) take(state, input any) (bool, any) {
+	at, c := state.(*place), input.(*call)
 	r.reach = max(r.reach, c.from)
 	switch {
 	case c.kind == theEnd:
-		return true, &place[S]{state: at.state, over: true}
+		return true, &place{state: at.state, over: true}
 	case at.over:
 		return true, at
 	}
-	next, ok := r.spec.Step(at.state, c.in, c.out, c.kind == answered)
-	same := ok && r.spec.Equal(next, at.state)
+	const current, next = 0, 1
+	if r.loaded != at {
+		r.slots.set(current, at.state)
+		r.loaded = at
+	}
+	ok := r.slots.step(next, current, c.in, c.out, c.kind == answered)
+	same := ok && r.slots.equal(next, current)
 	switch {
 	case !ok || same && c.kind == inDoubt:
 		return false, nil
 	case same:
 		return true, at
 	}
-	return true, &place[S]{state: next}
+	return true, &place{state: r.slots.get(next)}
 }
 
-func (r *porcupineRun[S, I, O]) equal(a, b any) (same bool) {
+func (r *porcupineRun) equal(a, b any) (same bool) {
 	defer r.guard.leave()
 	r.guard.inside = true
 	r.compared++
 	steps.Count(r.compared)
-	x, y := a.(*place[S]), b.(*place[S])
+	x, y := a.(*place), b.(*place)
 	same = x == y || x.over == y.over && r.spec.Equal(x.state, y.state)
 	r.guard.inside = false
 	if same { // the point of the last step was stored before
@@ -145,21 +154,21 @@ func (r *porcupineRun[S, I, O]) equal(a, b any) (same bool) {
 	return same
 }
 
-func (r *porcupineRun[S, I, O]) hash(state any) (h uint64) {
+func (r *porcupineRun) hash(state any) (h uint64) {
 	defer r.guard.leave()
 	r.guard.inside = true
-	h = r.spec.Hash(state.(*place[S]).state)
+	h = r.spec.Hash(state.(*place).state)
 	r.guard.inside = false
 	return h
 }
 
 // operations translates a view. Sequence numbers serve as times; whatever is in
 // doubt returns after the end.
-func (r *porcupineRun[S, I, O]) operations(view []history.Op) []porcupine.Operation {
+func (r *porcupineRun) operations(view []history.Op) []porcupine.Operation {
 	matters := r.spec.mattering(view)
-	calls := make([]call[I, O], 0, len(view)+1) // never grows: Porcupine holds pointers into it
+	calls := make([]call, 0, len(view)+1) // never grows: Porcupine holds pointers into it
 	list := make([]porcupine.Operation, 0, len(view)+1)
-	add := func(c call[I, O], process int, to uint64) {
+	add := func(c call, process int, to uint64) {
 		calls = append(calls, c)
 		list = append(list, porcupine.Operation{
 			ClientId: process, Input: &calls[len(calls)-1], Call: int64(c.from), Return: int64(to),
@@ -169,20 +178,20 @@ func (r *porcupineRun[S, I, O]) operations(view []history.Op) []porcupine.Operat
 	for i := range view {
 		o := &view[i]
 		if o.Outcome == history.OK {
-			add(call[I, O]{in: o.Input.(I), out: o.Output.(O), from: o.Invoked}, o.Process, o.Returned)
+			add(call{in: o.Input, out: o.Output, from: o.Invoked}, o.Process, o.Returned)
 		} else if from, ever := matters(*o); ever {
-			add(call[I, O]{in: o.Input.(I), from: max(from, o.Invoked), kind: inDoubt}, o.Process, end+uint64(2+i))
+			add(call{in: o.Input, from: max(from, o.Invoked), kind: inDoubt}, o.Process, end+uint64(2+i))
 		}
 	}
 	if len(list) > 0 {
-		add(call[I, O]{from: end, kind: theEnd}, -1, end+1)
+		add(call{from: end, kind: theEnd}, -1, end+1)
 	}
 	return list
 }
 
 // mattering asks the specification which unknown outcomes make a difference, if
 // it can tell and there are any.
-func (s completeSpec[S, I, O]) mattering(view []history.Op) func(history.Op) (uint64, bool) {
+func (s completeSpec) mattering(view []history.Op) func(history.Op) (uint64, bool) {
 	for i := range view {
 		if view[i].Outcome == history.Unknown && s.Matters != nil {
 			return s.Matters(view)

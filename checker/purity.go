@@ -26,7 +26,7 @@ func (w watchedState) changed() bool { return watched(w.state).print != w.print 
 
 // impurity repeats the start of a search, and says how a state was modified in it; "" if none was.
 // It takes only a glance at a history that holds, because most do.
-func (q *inquiry[S, I, O]) impurity(verdict Verdict) string {
+func (q *inquiry) impurity(verdict Verdict) string {
 	if !q.spec.opaque() {
 		return ""
 	}
@@ -38,16 +38,17 @@ func (q *inquiry[S, I, O]) impurity(verdict Verdict) string {
 	if verdict == Holds {
 		until, limit = q.ops[min(glance, len(q.ops)-1)].Invoked, glance
 	}
-	problem, work := watchStates(q.spec.untyped(), q.view(until, nil), limit)
+	problem, work := watchStates(q.spec, q.view(until, nil), limit)
 	q.work += work
 	return problem
 }
 
-func watchStates(s anySpec, view []history.Op, limit int64) (problem string, work int64) {
-	w := s
+func watchStates(s completeSpec, view []history.Op, limit int64) (problem string, work int64) {
+	var w Spec[any, any, any]
+	hash := s.hasher()
 	w.Init = func() any { return watched(s.Init()) }
 	w.Equal = func(a, b any) bool { return s.Equal(a.(watchedState).state, b.(watchedState).state) }
-	w.Hash = func(state any) uint64 { return s.Hash(state.(watchedState).state) }
+	w.Hash = func(state any) uint64 { return hash(state.(watchedState).state) }
 	w.Step = func(state, in, out any, known bool) (any, bool) {
 		from := state.(watchedState)
 		if problem == "" && from.changed() {
@@ -62,6 +63,6 @@ func watchStates(s anySpec, view []history.Op, limit int64) (problem string, wor
 		}
 		return watched(next), ok
 	}
-	f := w.byDescent(view, allowance{steps: limit})
+	f := s.withStates(w).byDescent(view, allowance{steps: limit})
 	return problem, f.work
 }

@@ -2,7 +2,6 @@ package checker
 
 import (
 	"fmt"
-	"reflect"
 
 	"distsim/checker/internal/steps"
 	"distsim/sim/history"
@@ -120,39 +119,48 @@ func (b Budget) steps() int64 {
 	return int64(b)
 }
 
-// A completeSpec is a Spec with its defaults. The search consists of its methods. Spec itself has none, because Go
-// would compile them in every package that only names a specification.
-type completeSpec[S, I, O any] Spec[S, I, O]
+// A completeSpec is a Spec without its types, and after withDefaults with its defaults. The search consists of its
+// methods. Spec itself has none, because Go would compile them in every package that only names a specification.
+type completeSpec struct {
+	Spec[any, any, any]
+	types *specTypes
+}
 
 // withDefaults fills in the defaults, or says what is missing.
-func withDefaults[S, I, O any](spec Spec[S, I, O]) (completeSpec[S, I, O], error) {
-	s := completeSpec[S, I, O](spec)
+func withDefaults(s completeSpec) (completeSpec, error) {
 	if s.Init == nil || s.Step == nil {
 		return s, fmt.Errorf("specification %q needs Init and Step", s.Name)
 	}
 	if s.Equal == nil {
-		if t := reflect.TypeFor[S](); !t.Comparable() {
+		if t := s.types.state; !t.Comparable() {
 			return s, fmt.Errorf("specification %q needs Equal: its state %v cannot be compared with ==", s.Name, t)
 		}
-		if state := s.Init(); !reflect.ValueOf(&state).Elem().Comparable() {
+		if state := s.Init(); !canCompare(state) {
 			return s, fmt.Errorf("specification %q needs Equal: its state %T cannot be compared with ==", s.Name, state)
 		}
-		s.Equal = func(a, b S) bool { return any(a) == any(b) }
+		s.Equal = func(a, b any) bool { return a == b }
 	}
 	if s.Partition == nil {
-		s.Partition = func(I) string { return "" }
+		s.Partition = func(any) string { return "" }
 	}
 	if s.ReadOnly == nil {
-		s.ReadOnly = func(I) bool { return false }
+		s.ReadOnly = func(any) bool { return false }
 	}
 	if s.Valid == nil {
-		s.Valid = func(I) error { return nil }
+		s.Valid = func(any) error { return nil }
 	}
 	return s, nil
 }
 
+// start returns slots for a search, of which slot 0 has the initial state.
+func (s completeSpec) start(capacity int) states {
+	slots := s.types.newStates(capacity)
+	slots.set(0, s.Init())
+	return slots
+}
+
 // subject names a partition in a sentence.
-func (s completeSpec[S, I, O]) subject(key string) string {
+func (s completeSpec) subject(key string) string {
 	switch {
 	case key != "":
 		return key

@@ -13,7 +13,7 @@ import (
 // A queue, a set or a map does not need those whose values nobody reads. Other objects may, so a failure proves nothing.
 
 // byOmission searches without the unread writes. It returns Holds or Unknown.
-func byOmission(s anySpec, view []history.Op, limit allowance) finding {
+func byOmission(s completeSpec, view []history.Op, limit allowance) finding {
 	rest := withoutUnread(view)
 	if len(rest) == len(view) {
 		return finding{verdict: Unknown}
