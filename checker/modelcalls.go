@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"distsim/internal/misuse"
+	"distsim/internal/self"
 	"distsim/sim/history"
 )
 
@@ -67,7 +68,7 @@ func panicSite() string {
 	frames := runtime.CallersFrames(stack[:runtime.Callers(own, stack[:])])
 	for {
 		frame, more := frames.Next()
-		if !more || strings.HasPrefix(frame.Function, "distsim/checker.") {
+		if !more || strings.HasPrefix(frame.Function, self.Prefix+"checker.") {
 			return ""
 		}
 		if !strings.HasPrefix(frame.Function, "runtime.") && !strings.HasPrefix(frame.Function, "internal/") {

@@ -33,6 +33,8 @@ import (
 	"sync/atomic"
 
 	"golang.org/x/sync/errgroup"
+
+	"distsim/internal/self"
 )
 
 func main() {
@@ -65,7 +67,7 @@ func checkAll(pages []string, update, gate bool) (int64, error) {
 	if err := copyShared(bin); err != nil {
 		return 0, err
 	}
-	const install = "go install distsim/cmd/simctl"
+	const install = "go install " + self.Simctl
 	r := shell{bin: bin, tmp: root}.run(install)
 	if r.exit != 0 {
 		return 0, fmt.Errorf("%s: %s", install, r.stderr)

@@ -15,6 +15,8 @@ import (
 	"os"
 	"slices"
 	"strings"
+
+	"distsim/internal/self"
 )
 
 func main() {
@@ -68,7 +70,7 @@ type results struct {
 // failedByFolder has a line "FOLDER PATTERN" for each package. The path of every module here is distsim and its folder.
 func (r results) failedByFolder() (lines string) {
 	for _, pkg := range slices.Sorted(maps.Keys(r.failed)) {
-		lines += fmt.Sprintf(".%s ^(%s)$\n", strings.TrimPrefix(pkg, "distsim"), strings.Join(r.failed[pkg], "|"))
+		lines += fmt.Sprintf(".%s ^(%s)$\n", strings.TrimPrefix(pkg, self.Module), strings.Join(r.failed[pkg], "|"))
 	}
 	return lines
 }

@@ -16,6 +16,7 @@ import (
 
 	"distsim/cmd/simlint/internal/layer"
 	"distsim/cmd/simlint/rules"
+	"distsim/internal/self"
 )
 
 // simulated are the packages of distsim that must be deterministic: what
@@ -23,11 +24,11 @@ import (
 // of guest builds and runs processes.
 func simulated(path string) bool {
 	under := func(root string) bool { return path == root || strings.HasPrefix(path, root+"/") }
-	outside := under("distsim/sim/simtest") || under("distsim/sim/run") || under("distsim/sim/input") || under("distsim/sim/guest")
-	if under("distsim/sim/guest/internal/network") || under("distsim/sim/guest/internal/disk") {
+	outside := under(self.Prefix+"sim/simtest") || under(self.Prefix+"sim/run") || under(self.Prefix+"sim/input") || under(self.Prefix+"sim/guest")
+	if under(self.Prefix+"sim/guest/internal/network") || under(self.Prefix+"sim/guest/internal/disk") {
 		return true
 	}
-	return (under("distsim/sim") || under("distsim/nodes") || under("distsim/faults")) && !outside
+	return (under(self.Prefix+"sim") || under(self.Prefix+"nodes") || under(self.Prefix+"faults")) && !outside
 }
 
 // exempt says whether patterns with "..." leave a package out: distsim's own that drive
@@ -36,7 +37,7 @@ func exempt(path string) bool {
 	return ours(path) && !simulated(path) && !layer.Contains(path)
 }
 
-func ours(path string) bool { return path == "distsim" || strings.HasPrefix(path, "distsim/") }
+func ours(path string) bool { return path == self.Module || strings.HasPrefix(path, self.Prefix) }
 
 // result is what lint found in how many packages.
 type result struct {

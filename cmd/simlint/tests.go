@@ -10,6 +10,8 @@ import (
 	"strings"
 
 	"golang.org/x/tools/go/packages"
+
+	"distsim/internal/self"
 )
 
 // loadTests loads the packages again with their tests, where a protocol may be written as
@@ -18,7 +20,7 @@ func loadTests(dir string, pkgs []*packages.Package) ([]*packages.Package, error
 	var tested []string
 	for _, p := range pkgs {
 		files, _ := fs.Glob(os.DirFS(p.Dir), "*_test.go")
-		if len(files) > 0 && p.PkgPath != "distsim" && !strings.HasPrefix(p.PkgPath, "distsim/") {
+		if len(files) > 0 && !ours(p.PkgPath) {
 			tested = append(tested, p.PkgPath)
 		}
 	}
@@ -90,7 +92,7 @@ func receiverOf(info *types.Info, f *ast.FuncDecl) types.Object {
 func takesEnv(info *types.Info, f *ast.FuncType) bool {
 	return slices.ContainsFunc(f.Params.List, func(param *ast.Field) bool {
 		named := namedType(info.TypeOf(param.Type))
-		if named == nil || named.Obj().Pkg() == nil || named.Obj().Pkg().Path() != "distsim/sim" {
+		if named == nil || named.Obj().Pkg() == nil || named.Obj().Pkg().Path() != self.Prefix+"sim" {
 			return false
 		}
 		return named.Obj().Name() == "Env" || named.Obj().Name() == "Proc"

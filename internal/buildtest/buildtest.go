@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 
 	"distsim/internal/child"
+	"distsim/internal/self"
 )
 
 // Simctl returns the path of a simctl that go build has made: the gate's, which DISTSIM_SIMCTL names, or else a new one
@@ -16,6 +17,6 @@ func Simctl(root, dir string) (string, error) {
 		return path, nil
 	}
 	path := filepath.Join(dir, "simctl.exe") // Windows needs the suffix
-	_, err := child.Go(context.Background(), root, nil, "build", "-ldflags=-s", "-o", path, "distsim/cmd/simctl")
+	_, err := child.Go(context.Background(), root, nil, "build", "-ldflags=-s", "-o", path, self.Simctl)
 	return path, err
 }

@@ -2,10 +2,12 @@ package cause
 
 import (
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 
 	"distsim/internal/lazyregexp"
+	"distsim/internal/self"
 )
 
 // innermost returns up to n of the program's own functions in the first stack of a dump, the innermost first.
@@ -52,7 +54,7 @@ var (
 	generated = lazyregexp.New(`\[\.\.\.\]|(\.(func|gowrap|deferwrap)\d+|-range\d+)(\.\d+)*|-fm$`)
 	inliners  = lazyregexp.New(`^([^.]+)\.(?:.*?\.)??((?:\(\*[^.]+\)\.)?[^.]+)$`) // precede a closure's function, depending on the build
 	version   = lazyregexp.New(`/v\d+\.|%2ev\d+\.`)
-	simulator = lazyregexp.New(`^distsim/(sim|faults|checker|internal|scenarios/engine)[./]`)
+	simulator = lazyregexp.New("^" + regexp.QuoteMeta(self.Prefix) + `(sim|faults|checker|internal|scenarios/engine)[./]`)
 	standard  = lazyregexp.New(`^(archive|bufio|bytes|cmp|compress|container|context|crypto|database|encoding|errors|expvar|flag|fmt|go|hash|html|` +
 		`image|internal|io|iter|log|maps|math|mime|net|os|path|reflect|regexp|runtime|slices|sort|strconv|strings|sync|syscall|testing|text|time|` +
 		`unicode|unique|vendor|weak)(/|\.[^/]*$)`)

@@ -3,12 +3,13 @@ package delve
 import (
 	"fmt"
 
+	"distsim/internal/self"
 	"distsim/internal/shell"
 )
 
 // initFlag names the file init of this package. The go command finds it, so that a command from the log of
 // another machine works too.
-const initFlag = `--init "$(go list -f '{{.Dir}}' distsim/internal/delve)/init"`
+const initFlag = `--init "$(go list -f '{{.Dir}}' ` + self.Prefix + `internal/delve)/init"`
 
 // Test is the command that debugs a plan of a go test, from any directory of its module. The plan's path is
 // absolute, or relative to the package. Delve runs the test binary itself, so go test's timeout does not apply.

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"distsim/internal/self"
 	"distsim/sim"
 )
 
@@ -156,7 +157,7 @@ func (p *parcel) place() string {
 	frames := runtime.CallersFrames(p.callers[:])
 	for {
 		f, more := frames.Next()
-		if !strings.HasPrefix(f.Function, "distsim/sim.") {
+		if !strings.HasPrefix(f.Function, self.Prefix+"sim.") {
 			return fmt.Sprintf("%s:%d", path.Base(f.File), f.Line)
 		}
 		if !more {

@@ -11,6 +11,7 @@ import (
 	"distsim/checker/story"
 	"distsim/faults"
 	"distsim/internal/evidence"
+	"distsim/internal/self"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/run"
@@ -190,7 +191,7 @@ func reportOf(r *run.Result) *Report {
 }
 
 // ofSimulator reports whether a stack is that of a handler or a checker, whose addresses differ between equal runs.
-func ofSimulator(stack string) bool { return strings.Contains(stack, "distsim/sim.(*World).") }
+func ofSimulator(stack string) bool { return strings.Contains(stack, self.Prefix+"sim.(*World).") }
 
 func propertyReport(p *run.Property) PropertyReport {
 	out := PropertyReport{Name: p.Name, Declared: p.Promise.String(), Verdict: p.Verdict.String(), Nodes: []string{},

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"distsim/checker"
+	"distsim/internal/self"
 	"distsim/sim"
 )
 
@@ -43,7 +44,7 @@ func usersPart(stack string) (part, place string) {
 	lines := strings.Split(stack, "\n")
 	inKernel := false
 	for i := 1; i+1 < len(lines); i += 2 {
-		if strings.HasPrefix(lines[i], "distsim/sim.") {
+		if strings.HasPrefix(lines[i], self.Prefix+"sim.") {
 			inKernel = true
 		} else if inKernel {
 			place, _, _ = strings.Cut(path.Base(lines[i+1]), " +")

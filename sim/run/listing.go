@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"distsim/faults"
+	"distsim/internal/self"
 	"distsim/sim"
 	"distsim/sim/history/ops"
 )
@@ -22,7 +23,7 @@ func (t *attempt) listing() (*faults.Workload, error) {
 		}
 		input, ok := ops.Listed(op.ID, op.Input)
 		if !ok {
-			return nil, fmt.Errorf("a plan cannot list %v %s: %T does not implement ops.Operation; see the example in 'go doc distsim/sim/history/ops'",
+			return nil, fmt.Errorf("a plan cannot list %v %s: %T does not implement ops.Operation; see the example in 'go doc "+self.Prefix+"sim/history/ops'",
 				op.ID, op.Call(), op.Input)
 		}
 		if never := t.system.NeverChosen; never != nil && never(input) {

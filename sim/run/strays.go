@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"distsim/internal/self"
 	"distsim/sim"
 )
 
@@ -75,7 +76,7 @@ func outermostFrame() runtime.Frame {
 
 // isScheduled reports whether a goroutine with this outermost frame is that of a run, a coroutine or a test.
 func isScheduled(f runtime.Frame) bool {
-	return !strings.HasSuffix(f.File, "_test.go") && slices.ContainsFunc([]string{"distsim/sim/run.", "distsim/sim/simtest.", "iter.", "runtime.", "testing."},
+	return !strings.HasSuffix(f.File, "_test.go") && slices.ContainsFunc([]string{self.Prefix + "sim/run.", self.Prefix + "sim/simtest.", "iter.", "runtime.", "testing."},
 		func(prefix string) bool { return strings.HasPrefix(f.Function, prefix) })
 }
 
@@ -103,7 +104,7 @@ func (s *strays) othersAreBlocked() bool {
 
 func (x *thread) blocked() bool {
 	if x.state == "sleep" || strings.HasSuffix(x.state, "Lock") { // for a step, those are no ways to wait for a goroutine
-		return !strings.Contains(x.stack, "distsim/sim.")
+		return !strings.Contains(x.stack, self.Prefix+"sim.")
 	}
 	return slices.ContainsFunc([]string{"chan ", "select", "sync.", "coroutine", "IO wait"}, func(prefix string) bool { return strings.HasPrefix(x.state, prefix) })
 }

@@ -125,7 +125,7 @@ func TestShrunkPlanOutsideTheBounds(t *testing.T) {
 }
 
 func TestUnfinishedAnalysisSaysSo(t *testing.T) {
-	const resume = "continue: go run distsim/cmd/simctl explain store/testdata/sim/TestInChild/seed-1"
+	const resume = "continue: go run -mod=mod distsim/cmd/simctl explain store/testdata/sim/TestInChild/seed-1"
 	newModule(t).fails(t, "forgetful", "SIM_SHRINK=2us", "Shrinking was cut short: its budget of 2 records ran out.",
 		resume+".yaml -o store/testdata/sim/TestInChild/seed-1-small.yaml\n")
 	if out := newModule(t).fails(t, "forgetful", ""); regexp.MustCompile("cut short|continue:|not ranked").MatchString(out) {

@@ -20,7 +20,7 @@ func (s site) debug(file string, r *run.Result, record uint64) string {
 		return ""
 	}
 	if r.Guests.Any() {
-		return fmt.Sprintf("%s replay %s --break %d", simctl, s.fromRoot(file), record)
+		return fmt.Sprintf("%s replay %s --break %d", s.simctl(), s.fromRoot(file), record)
 	}
 	return delve.Test(s.pkg, s.test, filepath.ToSlash(file), record)
 }

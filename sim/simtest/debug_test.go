@@ -63,7 +63,7 @@ func TestSweepDelveFromSimctl(t *testing.T) {
 	sweep.Only(t)
 	t.Parallel()
 	app := newDebugged(t)
-	const simctl = "go run distsim/cmd/simctl "
+	const simctl = "go run -mod=mod distsim/cmd/simctl "
 	explained := app.mustRun(t, simctl+`explain --test "./store.TestStore/it's_(too)_much" -o 'small plan.yaml'`)
 	contains(t, app.stops(t, submatch(t, explained, `debug: +(.*)`), "sum.Step", "part"), "store.add) {N: 7}")
 

@@ -68,7 +68,7 @@ func (r *runner) repeater(t testing.TB) repeater {
 // withReport writes an HTML report beside a plan, if the run was recorded.
 func (r *runner) withReport(plan string, report page.Run) files {
 	f := files{plan: plan, replay: r.site.replay(filepath.ToSlash(plan)), debug: report.Debug}
-	f.browser = simctl + " serve " + r.site.fromRoot(plan)
+	f.browser = r.site.simctl() + " serve " + r.site.fromRoot(plan)
 	if report.Result == nil {
 		return f
 	}

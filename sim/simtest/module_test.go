@@ -50,6 +50,32 @@ func TestSweepFromAnotherModule(t *testing.T) {
 	contains(t, app.mustRun(t, "go test -v ./..."), ".yaml passes now", "no violations in seeds 1-3000")
 }
 
+// A module gets only what its test links, and simctl's command still finds all packages in each setup.
+// With -n nothing is compiled; the release check setups runs the commands.
+func TestSweepSimctlStartsInEachSetup(t *testing.T) {
+	sweep.Only(t)
+	for name, setup := range map[string]string{
+		"replace":            "true",
+		"vendor":             "go mod vendor",
+		"workspace":          "go work init .",
+		"vendored workspace": "go work init . && go work vendor",
+	} {
+		t.Run(name, func(t *testing.T) {
+			app := newApp(t)
+			app.write(t, "careful")
+			app.setUpAsInTheManual(t)
+			if list := app.mustRun(t, "cat go.mod"); strings.Count(list, "// indirect") > 4 {
+				t.Errorf("the module requires more than 4 others:\n%s", list)
+			}
+			t.Setenv("GOWORK", "")
+			app.mustRun(t, "unset GOWORK && "+setup)
+			command := strings.Replace(site{root: app.dir}.simctl(), "go run ", "go run -n ", 1)
+			app.mustRun(t, "unset GOWORK && "+command+" 2>plan || { cat plan; exit 1; }")
+			app.mustRun(t, "unset GOWORK && go list -deps -test ./store")
+		})
+	}
+}
+
 // TestSweepPropertyRunFromAnotherModule does the same with docs/testing.md: what it
 // shows is what comes out.
 func TestSweepPropertyRunFromAnotherModule(t *testing.T) {
@@ -225,7 +251,7 @@ func shown(t *testing.T, command string) *regexp.Regexp {
 // app is a module somewhere else, with one package.
 type app struct {
 	dir      string
-	complete bool // its go.mod and go.sum are as a user has them, and no command may add to those
+	complete bool // its go.mod and go.sum are as a user has them, and only a command that says so may add to those
 }
 
 func newApp(t *testing.T) app {
@@ -250,7 +276,7 @@ func (a *app) setUpAsInTheManual(t *testing.T) {
 	contains(t, pageText(t, "docs/guests.md"), "mod edit -replace=distsim=$PWD; go -C /tmp/kvd get -t . ")
 	a.complete = true
 	a.mustRun(t, "rm go.mod go.sum && go mod init example.com/app && go mod edit -replace=distsim="+shell.Quote(repository(t)))
-	a.mustRun(t, "GOPROXY="+shell.Quote(os.Getenv("GOPROXY"))+" go -C store get -t .")
+	a.mustRun(t, "go -C store get -t .")
 }
 
 // continues gives a failing test too little time to shrink, and runs the command that goes on from there.
@@ -312,7 +338,7 @@ func (a app) run(t *testing.T, command string) (output string, ok bool) {
 	cmd.Dir = a.dir
 	cmd.Env = append(withoutSim(os.Environ()), "GOFLAGS=-mod=mod", "GOPROXY=off", "GOSUMDB=off", "GOWORK=off")
 	if a.complete {
-		cmd.Env = append(cmd.Env, "GOFLAGS=-mod=readonly")
+		cmd.Env = append(cmd.Env, "GOFLAGS=", "GOPROXY="+os.Getenv("GOPROXY"))
 	}
 	out, err := cmd.CombinedOutput()
 	if strings.Contains(string(out), syscall.ENOEXEC.Error()) { // from go test

@@ -21,5 +21,5 @@ func Porcupine(model porcupine.Model, unknown ...any) Judge {
 
 // visualize is the command that writes Porcupine's visualization of a plan, for a shell in the module's root.
 func (s site) visualize(plan string) string {
-	return simctl + " export --format porcupine -o history.html " + s.fromRoot(plan)
+	return s.simctl() + " export --format porcupine -o history.html " + s.fromRoot(plan)
 }

@@ -234,7 +234,7 @@ func (s site) unfinished(left *shrunk.Unfinished, file string) (lines, command s
 	if !shrunk.Name.MatchString(file) {
 		out = strings.TrimSuffix(file, ".yaml") + "-small.yaml"
 	}
-	words := append([]string{simctl, "explain", s.fromRoot(file), "-o", s.fromRoot(out)}, left.Flags()...)
+	words := append([]string{s.simctl(), "explain", s.fromRoot(file), "-o", s.fromRoot(out)}, left.Flags()...)
 	return "\n" + strings.Join(left.Notes, "\n") + "\n", strings.Join(words, " ")
 }
 

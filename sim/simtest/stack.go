@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"distsim/internal/guests/stacks"
+	"distsim/internal/self"
 )
 
 // handlerStackLines is how many lines a failure shows of a panic, unless it is replayed.
@@ -53,6 +54,6 @@ func trimStack(stack string) []string {
 }
 
 func callers() []string {
-	return []string{"distsim/sim.(*World).step(", "distsim/sim.(*World).watchedStep(", "distsim/sim.(*machine).struckStep(",
-		"distsim/sim.(*Proc).body(", "distsim/sim/simtest.Config.askCheck(", "distsim/sim/simtest.Config.build.", "distsim/sim/run.(*Trial)."}
+	return []string{self.Prefix + "sim.(*World).step(", self.Prefix + "sim.(*World).watchedStep(", self.Prefix + "sim.(*machine).struckStep(",
+		self.Prefix + "sim.(*Proc).body(", self.Prefix + "sim/simtest.Config.askCheck(", self.Prefix + "sim/simtest.Config.build.", self.Prefix + "sim/run.(*Trial)."}
 }

@@ -7,6 +7,7 @@ import (
 	"runtime/debug"
 
 	"distsim/cmd/simctl/internal/sources"
+	"distsim/internal/self"
 	"distsim/internal/shell"
 )
 
@@ -21,7 +22,16 @@ func invokedAs() string {
 	if !ok {
 		return shell.Word(os.Args[0])
 	}
-	return callAgain(os.Args[0], info.Path)
+	return callAgain(os.Args[0], info.Path+publishedVersion(info.Main))
+}
+
+// publishedVersion is "@" and the version of distsim if the go command has downloaded it under its own path, and otherwise "".
+// With that suffix, go run works whatever the current module requires.
+func publishedVersion(main debug.Module) string {
+	if main.Path != self.Module || main.Replace != nil || main.Sum == "" {
+		return ""
+	}
+	return "@" + main.Version
 }
 
 // callAgain is the command for an executable, by the path that was typed and the

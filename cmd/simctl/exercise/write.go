@@ -11,6 +11,7 @@ import (
 
 	find "distsim/cmd/simctl/internal/sources"
 	"distsim/internal/child"
+	"distsim/internal/self"
 )
 
 // Checkout is where the sources of distsim are.
@@ -27,8 +28,6 @@ func FindCheckout(ctx context.Context, dir string) (Checkout, error) {
 func run(ctx context.Context, dir string, args ...string) (string, error) {
 	return child.Go(ctx, dir, []string{"GOWORK=off"}, args...)
 }
-
-const simctl = "distsim/cmd/simctl" // a tool of the student's module
 
 func (e Exercise) module() string { return "example.com/" + e.Name }
 
@@ -64,10 +63,10 @@ func fill(ctx context.Context, from Checkout, dir string, task map[string][]byte
 			return err
 		}
 	}
-	if _, err := run(ctx, dir, "mod", "edit", "-require=distsim@v0.0.0", "-replace=distsim="+from.Dir, "-tool="+simctl); err != nil {
+	if _, err := run(ctx, dir, "mod", "edit", "-require="+self.Module+"@v0.0.0", "-replace="+self.Module+"="+from.Dir, "-tool="+self.Simctl); err != nil {
 		return err
 	}
-	_, err := run(ctx, dir, "list", "-mod=mod", "-deps", "-test", ".", simctl) // adds what distsim itself requires
+	_, err := run(ctx, dir, "list", "-mod=mod", "-deps", "-test", ".", self.Simctl) // adds what distsim itself requires
 	return err
 }
 

@@ -17,7 +17,7 @@ func TestSweepOwnTestInTheBrowser(t *testing.T) {
 	p := newProject(t)
 	t.Setenv("SIM_SHRINK", "")
 	out, _ := exec.Command("go", "test", "-vet=off", "-run", "TestRegister", "-rapid.seed=1").CombinedOutput()
-	command := regexp.MustCompile(`browser: +go run distsim/cmd/simctl serve (\S+-small.yaml)`).FindSubmatch(out)
+	command := regexp.MustCompile(`browser: +go run -mod=mod distsim/cmd/simctl serve (\S+-small.yaml)`).FindSubmatch(out)
 	if command == nil {
 		t.Fatalf("the test prints no command:\n%s", out)
 	}

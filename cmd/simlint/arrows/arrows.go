@@ -11,7 +11,12 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"distsim/internal/self"
 )
+
+// constants is the package that names this module, which every package may import.
+const constants = self.Prefix + "internal/self"
 
 // Arrow is one row of the table. Patterns are import paths; a trailing "/..."
 // includes everything below, "std" is the standard library, "any" everything.
@@ -76,7 +81,7 @@ func Check(rules Rules, g Graph) []string {
 
 func (r Rules) check(arrow Arrow, from string, to Import) []string {
 	var broken []string
-	if !matchesAny(arrow.To, to.Path) {
+	if !matchesAny(arrow.To, to.Path) && to.Path != constants {
 		broken = append(broken, fmt.Sprintf("%s: %s -> %s is no arrow: %s (may import %s)",
 			to.At, from, to.Path, arrow.Why, strings.Join(arrow.To, ", ")))
 	}
@@ -140,4 +145,4 @@ func isStd(path string) bool {
 	return !isOurs(path) && !strings.Contains(first, ".")
 }
 
-func isOurs(path string) bool { return path == "distsim" || strings.HasPrefix(path, "distsim/") }
+func isOurs(path string) bool { return path == self.Module || strings.HasPrefix(path, self.Prefix) }

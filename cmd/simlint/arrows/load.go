@@ -42,7 +42,7 @@ func foreign(p *packages.Package) []Import {
 }
 
 // declared reads the imports of one of our packages from its files, to be able to
-// name the line; files for other platforms count too. One that only names tools for go mod tidy does not.
+// name the line; files for other platforms count too.
 func declared(p *packages.Package) ([]Import, error) {
 	var imports []Import
 	fset := token.NewFileSet()
@@ -50,12 +50,9 @@ func declared(p *packages.Package) ([]Import, error) {
 		if !strings.HasSuffix(name, ".go") || strings.HasSuffix(name, "_test.go") {
 			continue
 		}
-		file, err := parser.ParseFile(fset, name, nil, parser.ImportsOnly|parser.ParseComments)
+		file, err := parser.ParseFile(fset, name, nil, parser.ImportsOnly)
 		if err != nil {
 			return nil, err
-		}
-		if len(file.Comments) > 0 && file.Comments[0].List[0].Text == "//go:build distsim_tools" {
-			continue
 		}
 		for _, spec := range file.Imports {
 			path, err := strconv.Unquote(spec.Path.Value)

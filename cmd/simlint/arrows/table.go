@@ -1,6 +1,10 @@
 package arrows
 
-import "slices"
+import (
+	"slices"
+
+	"distsim/internal/self"
+)
 
 const (
 	yaml      = "github.com/goccy/go-yaml/..."
@@ -9,63 +13,65 @@ const (
 	registry  = "github.com/google/go-containerregistry/..."
 	gitdiff   = "github.com/bluekeyes/go-gitdiff/..."
 
-	history    = "distsim/sim/history/..."
-	input      = "distsim/sim/input/..."
-	role       = "distsim/sim/role"
-	hosted     = "distsim/sim/internal/hosted"
-	volume     = "distsim/sim/internal/volume"
-	guests     = "distsim/internal/guests"
-	guestTrace = "distsim/internal/guests/guesttrace"
-	activity   = "distsim/internal/guests/activity"
-	follow     = "distsim/internal/guests/follow"
-	waits      = "distsim/internal/guests/waits"
-	guestConns = "distsim/internal/guests/conns"
-	guestWords = "distsim/internal/guests/words"
-	guestWiden = "distsim/internal/guests/widen"
-	guestSuite = "distsim/internal/guests/suite"
-	guestStdio = "distsim/internal/guests/stdio"
-	container  = "distsim/internal/guests/container"
-	rootfs     = "distsim/internal/guests/rootfs"
-	oci        = "distsim/internal/oci"
-	jvmOptions = "distsim/internal/guests/jvmoptions"
-	bootCache  = "distsim/internal/checkpoints"
-	tracee     = "distsim/sim/guest/internal/tracee"
-	checkpoint = "distsim/sim/guest/internal/checkpoint"
-	down       = "distsim/internal/down"
-	kernel     = "distsim/internal/kernel"
-	startup    = "distsim/internal/startup"
-	semantics  = "distsim/internal/semantics"
-	lazyRegexp = "distsim/internal/lazyregexp"
-	rounds     = "distsim/internal/rounds"
-	leading    = "distsim/internal/leading"
-	reruns     = "distsim/internal/reruns"
-	recovery   = "distsim/internal/recovery"
-	sites      = "distsim/internal/sites"
-	matrix     = "distsim/internal/matrix"
-	lookahead  = "distsim/internal/lookahead"
-	uncaught   = "distsim/internal/guests/uncaught"
-	schedule   = "distsim/internal/schedule"
-	hunt       = "distsim/internal/hunt"
-	advice     = "distsim/internal/advice"
-	evidence   = "distsim/internal/evidence"
-	visualize  = "distsim/internal/visualize"
-	names      = "distsim/internal/names"
-	nodeNames  = "distsim/internal/nodenames"
-	display    = "distsim/internal/display"
-	wallClock  = "distsim/internal/wallclock"
-	cause      = "distsim/internal/cause"
-	textFile   = "distsim/internal/textfile"
-	child      = "distsim/internal/child"
-	simctl     = "distsim/cmd/simctl/internal/"
-	mistakes   = "distsim/internal/mistakes/..."
-	misuse     = "distsim/internal/misuse"
-	safety     = "distsim/internal/safety"
-	spelling   = "distsim/internal/spelling"
-	observed   = "distsim/internal/observed"
-	raftMirror = "distsim/internal/raftmirror"
-	rewrite    = "distsim/internal/rewrite"
-	jepsen     = "distsim/internal/jepsen"
-	phrase     = "distsim/sim/transcript/phrase"
+	own = self.Prefix
+
+	history    = own + "sim/history/..."
+	input      = own + "sim/input/..."
+	role       = own + "sim/role"
+	hosted     = own + "sim/internal/hosted"
+	volume     = own + "sim/internal/volume"
+	guests     = own + "internal/guests"
+	guestTrace = own + "internal/guests/guesttrace"
+	activity   = own + "internal/guests/activity"
+	follow     = own + "internal/guests/follow"
+	waits      = own + "internal/guests/waits"
+	guestConns = own + "internal/guests/conns"
+	guestWords = own + "internal/guests/words"
+	guestWiden = own + "internal/guests/widen"
+	guestSuite = own + "internal/guests/suite"
+	guestStdio = own + "internal/guests/stdio"
+	container  = own + "internal/guests/container"
+	rootfs     = own + "internal/guests/rootfs"
+	oci        = own + "internal/oci"
+	jvmOptions = own + "internal/guests/jvmoptions"
+	bootCache  = own + "internal/checkpoints"
+	tracee     = own + "sim/guest/internal/tracee"
+	checkpoint = own + "sim/guest/internal/checkpoint"
+	down       = own + "internal/down"
+	kernel     = own + "internal/kernel"
+	startup    = own + "internal/startup"
+	semantics  = own + "internal/semantics"
+	lazyRegexp = own + "internal/lazyregexp"
+	rounds     = own + "internal/rounds"
+	leading    = own + "internal/leading"
+	reruns     = own + "internal/reruns"
+	recovery   = own + "internal/recovery"
+	sites      = own + "internal/sites"
+	matrix     = own + "internal/matrix"
+	lookahead  = own + "internal/lookahead"
+	uncaught   = own + "internal/guests/uncaught"
+	schedule   = own + "internal/schedule"
+	hunt       = own + "internal/hunt"
+	advice     = own + "internal/advice"
+	evidence   = own + "internal/evidence"
+	visualize  = own + "internal/visualize"
+	names      = own + "internal/names"
+	nodeNames  = own + "internal/nodenames"
+	display    = own + "internal/display"
+	wallClock  = own + "internal/wallclock"
+	cause      = own + "internal/cause"
+	textFile   = own + "internal/textfile"
+	child      = own + "internal/child"
+	simctl     = own + "cmd/simctl/internal/"
+	mistakes   = own + "internal/mistakes/..."
+	misuse     = own + "internal/misuse"
+	safety     = own + "internal/safety"
+	spelling   = own + "internal/spelling"
+	observed   = own + "internal/observed"
+	raftMirror = own + "internal/raftmirror"
+	rewrite    = own + "internal/rewrite"
+	jepsen     = own + "internal/jepsen"
+	phrase     = own + "sim/transcript/phrase"
 )
 
 // Design is the import rules of the repository.
@@ -73,16 +79,16 @@ func Design() Rules {
 	return Rules{
 		Arrows: slices.Concat(simArrows(), internalArrows(), faultsArrows(), nodesArrows(), checkerArrows(), testdataArrows(), scenariosArrows(), cmdArrows(), adapters()),
 		Soles: []Sole{
-			{yaml, "distsim/faults/planfile and distsim/internal/figures", "plans are values, and YAML is one way to write them"},
-			{gitdiff, "distsim/cmd/simctl/zoo", "bugs are patched in nowhere else"},
+			{yaml, own + "faults/planfile and " + own + "internal/figures", "plans are values, and YAML is one way to write them"},
+			{gitdiff, own + "cmd/simctl/zoo", "bugs are patched in nowhere else"},
 			{"github.com/compose-spec/...", simctl + "compose/project", "the rest of simctl sees Compose files as one checked value"},
 			{registry, oci + "/...", "the rest of distsim sees an image as an index and its settings"},
-			{"github.com/nats-io/...", "distsim/cmd/simfleet/broker", "a fleet needs little of its engine"},
-			{"distsim/cmd/...", "distsim/cmd/...", "users of a library package would download what the commands need"},
-			{"distsim/cmd/simfleet/...", "distsim/cmd/simfleet/...", "its server would double the time that simctl takes to build"},
+			{"github.com/nats-io/...", own + "cmd/simfleet/broker", "a fleet needs little of its engine"},
+			{own + "cmd/...", own + "cmd/...", "users of a library package would download what the commands need"},
+			{own + "cmd/simfleet/...", own + "cmd/simfleet/...", "its server would double the time that simctl takes to build"},
 		},
 		Reach: []Reach{
-			{"distsim/sim", []string{"std", "distsim/sim", history, role, hosted, volume, guests, kernel, startup, names, advice, evidence, semantics, schedule, display},
+			{own + "sim", []string{"std", own + "sim", history, role, hosted, volume, guests, kernel, startup, names, advice, evidence, semantics, schedule, display},
 				"whoever imports sim compiles only the standard library"},
 		},
 	}
@@ -92,22 +98,22 @@ func simArrows() []Arrow {
 	return []Arrow{
 		{history, []string{"std", history},
 			"a history is data that any checker can read"},
-		{"distsim/sim", []string{"std", "distsim/sim/history", role, hosted, volume, guests, kernel, startup, names, advice, evidence, display, semantics},
+		{own + "sim", []string{"std", own + "sim/history", role, hosted, volume, guests, kernel, startup, names, advice, evidence, display, semantics},
 			"the kernel knows no protocol, fault or checker"},
 		{volume, []string{"std", guests, semantics},
 			"the kernel imports it"},
 		{hosted, []string{"std", volume, guests, evidence},
 			"the kernel imports it"},
-		{"distsim/sim/guest/...", []string{"std", semantics, "distsim/sim", history, hosted, volume, guests, guestTrace, guestSuite, guestStdio, container, rootfs, uncaught, jvmOptions, bootCache, startup, lazyRegexp, child, jepsen, observed, rewrite, misuse, advice, evidence, "distsim/sim/guest/...", "golang.org/x/sys/unix"},
+		{own + "sim/guest/...", []string{"std", semantics, own + "sim", history, hosted, volume, guests, guestTrace, guestSuite, guestStdio, container, rootfs, uncaught, jvmOptions, bootCache, startup, lazyRegexp, child, jepsen, observed, rewrite, misuse, advice, evidence, own + "sim/guest/...", "golang.org/x/sys/unix"},
 			"a guest is a node like any other, and does not know how it is tested"},
-		{"distsim/sim/guest/internal/system/...", []string{"std", semantics, "distsim/sim/guest/internal/system/..."},
+		{own + "sim/guest/internal/system/...", []string{"std", semantics, own + "sim/guest/internal/system/..."},
 			"it becomes a part of a guest's standard library"},
-		{"distsim/sim/guest/internal/traffic", []string{"std", guests, lazyRegexp, "golang.org/x/net/http2/hpack"},
+		{own + "sim/guest/internal/traffic", []string{"std", guests, lazyRegexp, "golang.org/x/net/http2/hpack"},
 			"it turns bytes into text and facts, and cannot affect a guest"},
-		{"distsim/sim/guest/internal/tracer/...", []string{"std", semantics, "distsim/sim/guest/internal/system/...", "distsim/sim/guest/internal/tracer/...", tracee, checkpoint, bootCache, rootfs, "golang.org/x/sys/unix",
+		{own + "sim/guest/internal/tracer/...", []string{"std", semantics, own + "sim/guest/internal/system/...", own + "sim/guest/internal/tracer/...", tracee, checkpoint, bootCache, rootfs, "golang.org/x/sys/unix",
 			"golang.org/x/arch/x86/x86asm", "github.com/go-delve/delve/pkg/dwarf/frame"},
 			"a tracer is a process of its own, and knows the simulator only through the system layer"},
-		{"distsim/sim/guest/docker", []string{"std", "distsim/sim/guest", "distsim/sim/guest/internal/process", guests, container, oci},
+		{own + "sim/guest/docker", []string{"std", own + "sim/guest", own + "sim/guest/internal/process", guests, container, oci},
 			"only tests that run images compile the readers of those"},
 		{tracee, []string{"std", "golang.org/x/sys/unix", "golang.org/x/arch/x86/x86asm"},
 			"it only drives real processes"},
@@ -115,74 +121,76 @@ func simArrows() []Arrow {
 			"it records what is done to real processes, whatever that means"},
 		{role, []string{"std"},
 			"role names mean the same to faults, checkers and reports"},
-		{"distsim/sim/transcript", []string{"std", "distsim/sim", role, phrase, guestTrace, nodeNames, wallClock},
+		{own + "sim/transcript", []string{"std", own + "sim", role, phrase, guestTrace, nodeNames, wallClock},
 			"a transcript is told from the trace alone"},
-		{phrase, []string{"std", "distsim/sim"},
+		{phrase, []string{"std", own + "sim"},
 			"an event reads the same in every report"},
-		{"distsim/sim/transcript/portable", []string{"std", "distsim/sim", history},
+		{own + "sim/transcript/portable", []string{"std", own + "sim", history},
 			"other builds read a run, so it knows no protocol"},
-		{"distsim/sim/transcript/compare", []string{"std", "distsim/sim", "distsim/sim/transcript/portable", phrase, guests},
+		{own + "sim/transcript/compare", []string{"std", own + "sim", own + "sim/transcript/portable", phrase, guests},
 			"runs of any build and protocol compare"},
-		{"distsim/sim/examples/...", []string{"std"},
+		{own + "sim/examples/...", []string{"std"},
 			"it has only tests"},
-		{"distsim/sim/explore", []string{"std", "distsim/sim"},
+		{own + "sim/explore", []string{"std", own + "sim"},
 			"which runs there are is a matter of decisions alone"},
-		{"distsim/sim/run/...", []string{"std", "distsim/internal/historypage", down, kernel, mistakes, display, semantics, "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/faults/...", "distsim/checker/...", input, guests, guestTrace, container, activity, waits, guestConns, guestWords, guestWiden, wallClock, spelling, reruns, startup, lazyRegexp, advice, evidence, names, nodeNames, misuse, child, hunt, schedule, rounds, cause, visualize, recovery, sites, matrix, lookahead},
+		{own + "sim/run/...", []string{"std", own + "internal/historypage", down, kernel, mistakes, display, semantics, own + "sim", history, phrase, own + "sim/run/...", own + "faults/...", own + "checker/...", input, guests, guestTrace, container, activity, waits, guestConns, guestWords, guestWiden, wallClock, spelling, reruns, startup, lazyRegexp, advice, evidence, names, nodeNames, misuse, child, hunt, schedule, rounds, cause, visualize, recovery, sites, matrix, lookahead},
 			"a plan means one run, for every caller and every protocol"},
-		{"distsim/sim/simtest/...", []string{"std", down, "distsim/sim", history, role, phrase, "distsim/sim/run/...", "distsim/sim/transcript", "distsim/sim/simtest/...", "distsim/faults/...", "distsim/checker/...", "distsim/internal/...", input, porcupine, rapid},
+		{own + "sim/simtest/...", []string{"std", down, own + "sim", history, role, phrase, own + "sim/run/...", own + "sim/transcript", own + "sim/simtest/...", own + "faults/...", own + "checker/...", own + "internal/...", input, porcupine, rapid},
 			"simtest drives any protocol, so it knows none"},
-		{"distsim/sim/simtest/internal/fixtures/...", []string{"std", "distsim/sim", history, "distsim/nodes/wal/...", "distsim/checker/spec", "distsim/sim/simtest/internal/fixtures/kv"},
+		{own + "sim/simtest/internal/fixtures/...", []string{"std", own + "sim", history, own + "nodes/wal/...", own + "checker/spec", own + "sim/simtest/internal/fixtures/kv"},
 			"the fixtures are written as a user would, and do not know how they are tested"},
-		{"distsim/sim/simtest/golden", []string{"std"},
+		{own + "sim/simtest/golden", []string{"std"},
 			"what tests compare with files knows nothing of what they tell"},
-		{"distsim/sim/simtest/sweep", []string{"std"},
+		{own + "sim/simtest/sweep", []string{"std"},
 			"how much of a test runs is no matter of what it tests"},
 		{input, []string{"std"},
 			"limits and escaping know nothing of what is read or printed"},
-		{"distsim/sim/run/page", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run", "distsim/sim/run/account", "distsim/checker", "distsim/checker/story", guestTrace, guestConns, nodeNames, wallClock, display, "distsim/faults"},
+		{own + "sim/run/page", []string{"std", own + "sim", history, phrase, own + "sim/run", own + "sim/run/account", own + "checker", own + "checker/story", guestTrace, guestConns, nodeNames, wallClock, display, own + "faults"},
 			"a page is of any run, and go tests write one too"},
 	}
 }
 
 func internalArrows() []Arrow {
 	return []Arrow{
+		{constants, nil,
+			"it has only constants, which every package may import"},
 		{guests, []string{"std", semantics, advice, evidence, startup},
 			"the kernel imports it"},
 		{semantics, []string{"std"},
 			"the kernel imports it, and it becomes a part of a guest's standard library"},
 		{observed, []string{"std", role},
 			"a state is data, for guests and for invariants"},
-		{raftMirror, []string{"std", "distsim/sim", role, observed, spelling, "distsim/nodes/raft/invariant", "distsim/nodes/raft/members"},
+		{raftMirror, []string{"std", own + "sim", role, observed, spelling, own + "nodes/raft/invariant", own + "nodes/raft/members"},
 			"handlers, guests and course labs get the same invariants"},
 		{rewrite, []string{"std", lazyRegexp},
 			"it turns source files into source files"},
-		{"distsim/internal/docexamples", []string{"std"},
+		{own + "internal/docexamples", []string{"std"},
 			"it has only tests"},
 		{lazyRegexp, []string{"std"},
 			"it only defers work"},
-		{mistakes, []string{"std", "distsim/sim", mistakes},
+		{mistakes, []string{"std", own + "sim", mistakes},
 			"it only looks at nodes, and runs decide what follows"},
-		{lookahead, []string{"distsim/sim", "distsim/checker"},
+		{lookahead, []string{own + "sim", own + "checker"},
 			"it is a record that runs and hunts pass on"},
-		{recovery, []string{"std", "distsim/sim", semantics, sites},
+		{recovery, []string{"std", own + "sim", semantics, sites},
 			"planners and the runner both use it"},
 		{uncaught, []string{"std", lazyRegexp},
 			"it only reads lines"},
-		{sites, []string{"std", "distsim/sim", guests, lazyRegexp},
+		{sites, []string{"std", own + "sim", guests, lazyRegexp},
 			"it only names the requests that the network shows"},
-		{matrix, []string{"std", "distsim/sim", recovery, sites},
+		{matrix, []string{"std", own + "sim", recovery, sites},
 			"it only lists cells and their results; the planners and the runner play them"},
 		{schedule, []string{"std"},
 			"it is only a table of seeds, which the planners and the runner read"},
-		{rounds + "/survey", []string{"std", "distsim/sim", history, "distsim/sim/run", "distsim/faults", rounds},
+		{rounds + "/survey", []string{"std", own + "sim", history, own + "sim/run", own + "faults", rounds},
 			"Go tests and scenarios share it"},
-		{"distsim/internal/historypage", []string{"std", history, input, "distsim/sim/run", "distsim/checker/...", visualize},
+		{own + "internal/historypage", []string{"std", history, input, own + "sim/run", own + "checker/...", visualize},
 			"simctl and the process of a go test share it"},
-		{down, []string{"std", "distsim/sim"},
+		{down, []string{"std", own + "sim"},
 			"the planners and the runner share its rule"},
-		{leading, []string{"std", "distsim/sim", role, guests},
+		{leading, []string{"std", own + "sim", role, guests},
 			"the planners and the measuring of a test must agree on which server leads"},
-		{rounds, []string{"std", "distsim/sim", history, schedule},
+		{rounds, []string{"std", own + "sim", history, schedule},
 			"it is what a test tells the fault planner, and plans nothing"},
 		{reruns, []string{"std"},
 			"it is only the arithmetic that a search and its announcement share"},
@@ -198,25 +206,25 @@ func internalArrows() []Arrow {
 			"package sim imports it"},
 		{names, []string{"std"},
 			"the kernel imports it"},
-		{nodeNames, []string{"std", "distsim/sim", history},
+		{nodeNames, []string{"std", own + "sim", history},
 			"transcripts and stories import it"},
 		{display, []string{"std"},
 			"the kernel imports it"},
-		{wallClock, []string{"std", "distsim/sim", guestTrace, lazyRegexp},
+		{wallClock, []string{"std", own + "sim", guestTrace, lazyRegexp},
 			"clocks are read from the trace alone"},
 		{child, []string{"std"},
 			"every go test that uses simtest compiles it"},
-		{"distsim/internal/releases", []string{"std", child},
+		{own + "internal/releases", []string{"std", child},
 			"it only runs package managers, for the adapters"},
-		{"distsim/internal/figures", []string{"std", child, yaml},
+		{own + "internal/figures", []string{"std", child, yaml},
 			"it turns recorded measurements into tables, and measures nothing"},
-		{"distsim/internal/recording", []string{"std", "distsim/checker/story"},
+		{own + "internal/recording", []string{"std", own + "checker/story"},
 			"it only holds summaries, which adapters write and lessons show"},
 		{misuse, []string{"std"},
 			"checkers import it"},
 		{safety, []string{"std"},
 			"checkers and invariants import it"},
-		{guestStdio, []string{"std", "distsim/sim"},
+		{guestStdio, []string{"std", own + "sim"},
 			"it only connects simctl to the guests"},
 		{rootfs, []string{"std"},
 			"every tracer imports it"},
@@ -224,130 +232,130 @@ func internalArrows() []Arrow {
 			"it knows images, and no simulation"},
 		{container, []string{"std", semantics, evidence, rootfs},
 			"it only connects simctl to the guests"},
-		{guestTrace, []string{"std", lazyRegexp, "distsim/sim", history, role, phrase, guests, startup},
+		{guestTrace, []string{"std", lazyRegexp, own + "sim", history, role, phrase, guests, startup},
 			"transcripts and stories import it"},
-		{activity, []string{"std", lazyRegexp, "distsim/sim", phrase, guests, guestTrace, guestConns, guestWords},
+		{activity, []string{"std", lazyRegexp, own + "sim", phrase, guests, guestTrace, guestConns, guestWords},
 			"it only reads traces"},
-		{follow, []string{"std", lazyRegexp, "distsim/sim", phrase, guests, guestTrace, guestConns, guestWords, activity},
+		{follow, []string{"std", lazyRegexp, own + "sim", phrase, guests, guestTrace, guestConns, guestWords, activity},
 			"it only chooses among the events of a trace"},
-		{waits, []string{"std", lazyRegexp, "distsim/sim", phrase, guests, guestTrace, guestConns, guestWords, activity, evidence},
+		{waits, []string{"std", lazyRegexp, own + "sim", phrase, guests, guestTrace, guestConns, guestWords, activity, evidence},
 			"it only reads a trace and its snapshots"},
-		{guests + "/tracetest", []string{"std", "distsim/sim", guests, guestWords},
+		{guests + "/tracetest", []string{"std", own + "sim", guests, guestWords},
 			"the tests of every reader of traces import it"},
-		{guestConns, []string{"std", lazyRegexp, "distsim/sim", guests, guestWords},
+		{guestConns, []string{"std", lazyRegexp, own + "sim", guests, guestWords},
 			"every reader of connections imports it"},
-		{evidence + "/evidencetest", []string{"std", "distsim/sim", "distsim/checker/story", guests, evidence},
+		{evidence + "/evidencetest", []string{"std", own + "sim", own + "checker/story", guests, evidence},
 			"it must share no code with the rules that it checks"},
-		{guestWords, []string{"std", lazyRegexp, "distsim/sim", phrase},
+		{guestWords, []string{"std", lazyRegexp, own + "sim", phrase},
 			"it only reads text"},
 		{guests + "/stacks", []string{"std", phrase, guests},
 			"it only shortens text"},
-		{guestWiden, []string{"std", "distsim/faults", guests},
+		{guestWiden, []string{"std", own + "faults", guests},
 			"it only edits plans"},
-		{guestSuite, []string{"std", "distsim/sim", guests},
+		{guestSuite, []string{"std", own + "sim", guests},
 			"it only connects simctl to the guests"},
-		{"distsim/internal/shell", []string{"std", input},
+		{own + "internal/shell", []string{"std", input},
 			"it only quotes words"},
 		{jepsen, []string{"std", history, spelling},
 			"histories in EDN and in JSON spell operations alike, and every guest imports it"},
 		{spelling, []string{"std"},
 			"it only compares words"},
-		{"distsim/internal/shrunk", []string{"std", "distsim/sim", phrase, "distsim/sim/run/...", "distsim/faults/..."},
+		{own + "internal/shrunk", []string{"std", own + "sim", phrase, own + "sim/run/...", own + "faults/..."},
 			"go test and simctl say the same about a shrunk plan"},
 		{textFile, []string{"std"},
 			"it only decodes bytes"},
-		{cause, []string{"std", semantics, lazyRegexp, "distsim/sim", phrase, input, "distsim/sim/run/...", "distsim/faults", "distsim/checker/...", evidence, textFile},
+		{cause, []string{"std", semantics, lazyRegexp, own + "sim", phrase, input, own + "sim/run/...", own + "faults", own + "checker/...", evidence, textFile},
 			"go test and hunts name a failure alike"},
-		{hunt, []string{"std", "distsim/sim", matrix, "distsim/sim/run", phrase, "distsim/faults", "distsim/faults/near", "distsim/checker", advice, cause, input, startup, guestWiden, "distsim/internal/shrunk"},
+		{hunt, []string{"std", own + "sim", matrix, own + "sim/run", phrase, own + "faults", own + "faults/near", own + "checker", advice, cause, input, startup, guestWiden, own + "internal/shrunk"},
 			"go test and simctl run, group and judge seeds alike"},
-		{"distsim/internal/analysis", []string{"std", "distsim/sim/run/...", "distsim/faults/...", "distsim/internal/shrunk", cause, reruns},
+		{own + "internal/analysis", []string{"std", own + "sim/run/...", own + "faults/...", own + "internal/shrunk", cause, reruns},
 			"go test and simctl analyze a failure alike"},
-		{"distsim/internal/...", []string{"std", "distsim/sim", phrase, "distsim/sim/run/...", "distsim/internal/..."},
+		{own + "internal/...", []string{"std", own + "sim", phrase, own + "sim/run/...", own + "internal/..."},
 			"what go test and simctl share knows neither of them"},
-		{"distsim/internal/adaptertest", []string{"std", "distsim/sim", "distsim/faults/...", "distsim/scenarios", "distsim/sim/simtest/sweep", "distsim/internal/testlevel", "golang.org/x/sync/errgroup"},
+		{own + "internal/adaptertest", []string{"std", own + "sim", own + "faults/...", own + "scenarios", own + "sim/simtest/sweep", own + "internal/testlevel", "golang.org/x/sync/errgroup"},
 			"it runs the scenarios of adapters, and knows none of their systems"},
 	}
 }
 
 func faultsArrows() []Arrow {
 	return []Arrow{
-		{"distsim/faults/...", []string{"std", down, kernel, semantics, "distsim/sim", history, role, guests, guestTrace, container, startup, names, reruns, spelling, evidence, schedule, rounds, leading, recovery, sites, matrix, "distsim/faults"},
+		{own + "faults/...", []string{"std", down, kernel, semantics, own + "sim", history, role, guests, guestTrace, container, startup, names, reruns, spelling, evidence, schedule, rounds, leading, recovery, sites, matrix, own + "faults"},
 			"faults are values; they strike whatever runs"},
-		{"distsim/faults/planfile", []string{"std", semantics, "distsim/sim", history, "distsim/faults", guests, input, textFile, spelling, yaml},
+		{own + "faults/planfile", []string{"std", semantics, own + "sim", history, own + "faults", guests, input, textFile, spelling, yaml},
 			"the codec is the only part of faults that sees YAML"},
 	}
 }
 
 func nodesArrows() []Arrow {
 	const shared = "what checks a protocol shares its rules with the checkers of histories"
-	invariants := []string{"std", "distsim/sim", history, "distsim/nodes/...", safety}
+	invariants := []string{"std", own + "sim", history, own + "nodes/...", safety}
 	return []Arrow{
-		{"distsim/nodes/...", []string{"std", "distsim/sim", history, "distsim/nodes/..."},
+		{own + "nodes/...", []string{"std", own + "sim", history, own + "nodes/..."},
 			"a system under test must not know how it is tested"},
-		{"distsim/nodes/lock/invariant", invariants, shared},
-		{"distsim/nodes/snowflake/invariant", invariants, shared},
-		{"distsim/nodes/twopc/invariant", invariants, shared},
-		{"distsim/nodes/events/saga", invariants, shared},
-		{"distsim/nodes/client", []string{"std", "distsim/sim", history},
+		{own + "nodes/lock/invariant", invariants, shared},
+		{own + "nodes/snowflake/invariant", invariants, shared},
+		{own + "nodes/twopc/invariant", invariants, shared},
+		{own + "nodes/events/saga", invariants, shared},
+		{own + "nodes/client", []string{"std", own + "sim", history},
 			"what all clients share knows none of their protocols"},
-		{"distsim/nodes/twopc/bank", []string{"std", history},
+		{own + "nodes/twopc/bank", []string{"std", history},
 			"what a participant remembers is data; it knows no world"},
-		{"distsim/nodes/raft/log", []string{"std"},
+		{own + "nodes/raft/log", []string{"std"},
 			"a log is data; it knows neither disk nor network"},
-		{"distsim/nodes/raft/members", []string{"std", "distsim/sim", "distsim/nodes/wal/record"},
+		{own + "nodes/raft/members", []string{"std", own + "sim", own + "nodes/wal/record"},
 			"a configuration is data; it knows no log"},
-		{"distsim/nodes/events/segment", []string{"std", "distsim/sim", history, "distsim/nodes/wal/record"},
+		{own + "nodes/events/segment", []string{"std", own + "sim", history, own + "nodes/wal/record"},
 			"the files of a store know no replicated log"},
-		{"distsim/nodes/wal/...", []string{"std", "distsim/sim", "distsim/nodes/wal/..."},
+		{own + "nodes/wal/...", []string{"std", own + "sim", own + "nodes/wal/..."},
 			"a write-ahead log knows no protocol that writes it"},
-		{"distsim/nodes/wal/record", []string{"std"},
+		{own + "nodes/wal/record", []string{"std"},
 			"an encoding knows neither who uses it nor where it runs"},
 	}
 }
 
 func checkerArrows() []Arrow {
 	return []Arrow{
-		{"distsim/checker/...", []string{"std", "distsim/sim", history, role, phrase, guestTrace, activity, follow, waits, guestWords, lazyRegexp, nodeNames, wallClock, "distsim/checker/...", misuse, safety, advice, evidence, visualize, porcupine},
+		{own + "checker/...", []string{"std", own + "sim", history, role, phrase, guestTrace, activity, follow, waits, guestWords, lazyRegexp, nodeNames, wallClock, own + "checker/...", misuse, safety, advice, evidence, visualize, porcupine},
 			"a bug in a server must not hide in the checker that judges it"},
-		{"distsim/checker/recorded", []string{"std", history, input, "distsim/checker/...", jepsen, lazyRegexp, misuse, spelling, phrase, advice, "golang.org/x/text/..."},
+		{own + "checker/recorded", []string{"std", history, input, own + "checker/...", jepsen, lazyRegexp, misuse, spelling, phrase, advice, "golang.org/x/text/..."},
 			"files from elsewhere come in any encoding"},
 	}
 }
 
 func testdataArrows() []Arrow {
 	return []Arrow{
-		{"distsim/testdata/zoo", []string{"std"},
+		{own + "testdata/zoo", []string{"std"},
 			"patches are data"},
-		{"distsim/testdata/bugswitch", []string{"std"},
+		{own + "testdata/bugswitch", []string{"std"},
 			"generated copies of any protocol import it"},
 	}
 }
 
 func scenariosArrows() []Arrow {
 	return []Arrow{
-		{"distsim/scenarios/...", []string{"std", "distsim/sim", "distsim/sim/explore", "distsim/sim/run/...", history, "distsim/faults/...", "distsim/nodes/...", "distsim/checker/...", "distsim/scenarios/...", input},
+		{own + "scenarios/...", []string{"std", own + "sim", own + "sim/explore", own + "sim/run/...", history, own + "faults/...", own + "nodes/...", own + "checker/...", own + "scenarios/...", input},
 			"scenarios put the parts together, and leave presentation to cmd"},
-		{"distsim/scenarios/protocoltest", []string{"std", "distsim/sim", "distsim/sim/simtest", history, guests, observed, raftMirror, semantics, evidence, "distsim/sim/guest/operations", "distsim/nodes/...", "distsim/checker/...", "distsim/scenarios/internal/kit"},
+		{own + "scenarios/protocoltest", []string{"std", own + "sim", own + "sim/simtest", history, guests, observed, raftMirror, semantics, evidence, own + "sim/guest/operations", own + "nodes/...", own + "checker/...", own + "scenarios/internal/kit"},
 			"it gives the parts of three scenarios to a user's go test"},
-		{"distsim/scenarios/engine", []string{"std", rounds + "/...", matrix, "distsim/sim", "distsim/sim/explore", "distsim/sim/run/...", history, "distsim/faults/...", "distsim/nodes/client", "distsim/checker/...", input, advice, cause, evidence, hunt, lookahead, recovery},
+		{own + "scenarios/engine", []string{"std", rounds + "/...", matrix, own + "sim", own + "sim/explore", own + "sim/run/...", history, own + "faults/...", own + "nodes/client", own + "checker/...", input, advice, cause, evidence, hunt, lookahead, recovery},
 			"the engine knows no scenario and no protocol"},
-		{"distsim/scenarios/internal/...", []string{"std", "distsim/sim", "distsim/sim/explore", "distsim/sim/run/...", history, "distsim/faults/...", "distsim/nodes/...", "distsim/checker/...", "distsim/scenarios/engine", "distsim/scenarios/internal/kit"},
+		{own + "scenarios/internal/...", []string{"std", own + "sim", own + "sim/explore", own + "sim/run/...", history, own + "faults/...", own + "nodes/...", own + "checker/...", own + "scenarios/engine", own + "scenarios/internal/kit"},
 			"what families share is in kit"},
-		{"distsim/scenarios/internal/scenariotest", []string{"std", "distsim/faults", "distsim/scenarios/engine", "distsim/sim/run", "distsim/sim/simtest/sweep", child},
+		{own + "scenarios/internal/scenariotest", []string{"std", own + "faults", own + "scenarios/engine", own + "sim/run", own + "sim/simtest/sweep", child},
 			"helpers for tests know no family"},
 	}
 }
 
 func cmdArrows() []Arrow {
-	belowCommands := []string{"std", "distsim/sim/...", "distsim/faults/...", "distsim/checker", "distsim/scenarios", "distsim/internal/...", simctl + "files"}
+	belowCommands := []string{"std", own + "sim/...", own + "faults/...", own + "checker", own + "scenarios", own + "internal/...", simctl + "files"}
 	return []Arrow{
-		{simctl + "files", []string{"std", child, input, "distsim/faults/..."},
+		{simctl + "files", []string{"std", child, input, own + "faults/..."},
 			"a file knows nothing of what runs"},
-		{simctl + "subject", slices.Concat(belowCommands, []string{"distsim/checker/spec", "distsim/nodes/snowflake", "distsim/cmd/simctl/export", "distsim/cmd/internal/projects", simctl + "compose/...", simctl + "instrument", simctl + "maelstrom/...", simctl + "revision", simctl + "sources"}),
+		{simctl + "subject", slices.Concat(belowCommands, []string{own + "checker/spec", own + "nodes/snowflake", own + "cmd/simctl/export", own + "cmd/internal/projects", simctl + "compose/...", simctl + "instrument", simctl + "maelstrom/...", simctl + "revision", simctl + "sources"}),
 			"what runs knows neither cobra nor what becomes of a failure"},
-		{simctl + "failure", slices.Concat(belowCommands, []string{"distsim/checker/spec", "distsim/nodes/snowflake", simctl + "subject", "distsim/cmd/internal/guestbuild", "golang.org/x/sync/errgroup"}),
+		{simctl + "failure", slices.Concat(belowCommands, []string{own + "checker/spec", own + "nodes/snowflake", simctl + "subject", own + "cmd/internal/guestbuild", "golang.org/x/sync/errgroup"}),
 			"a failure takes one way, for every command and every kind of subject"},
-		{"distsim/cmd/...", []string{"any"},
+		{own + "cmd/...", []string{"any"},
 			"cmd is where everything meets"},
 	}
 }

@@ -1,8 +1,10 @@
 package rules
 
+import "distsim/internal/self"
+
 // kernel is the one package that may run coroutines: it owns their schedule, and
 // ends them.
-const kernel = "distsim/sim"
+const kernel = self.Prefix + "sim"
 
 // checkIterPull bans coroutines of one's own: a Proc is one already, and a pulled
 // iterator that nobody stops leaks with everything it holds.

@@ -35,7 +35,7 @@ func All() []Rule {
 		{"random", "randomness that the seed does not decide", checkRandom},
 		{"concurrency", "go, select, channels, sync and sync/atomic", checkConcurrency},
 		{"os", "os, net, runtime, log: what asks the machine or speaks to it", checkOS},
-		{"iterpull", "iter.Pull outside distsim/sim", checkIterPull},
+		{"iterpull", "iter.Pull outside " + kernel, checkIterPull},
 		{"maprange", "the order of a map, unless what it yields is sorted", checkMapRange},
 		{"pointer", "formatting addresses", checkPointer},
 		{"float", "floating point", checkFloat},

@@ -13,6 +13,8 @@ import (
 	"path/filepath"
 	"strings"
 	"sync"
+
+	"distsim/internal/self"
 )
 
 // startDir is read before a test can change it.
@@ -47,7 +49,7 @@ func moduleAround(start string) *module {
 // IsDistsim reports whether a package, or a function by its full name, belongs to distsim and is not under test.
 // simlint checks those.
 func IsDistsim(name string) bool {
-	if !strings.HasPrefix(name, "distsim/") {
+	if !strings.HasPrefix(name, self.Prefix) {
 		return false
 	}
 	return strings.TrimSuffix(packageOf(name), "_test") != mainModule().tested

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"distsim/internal/self"
 	"distsim/sim/history"
 	"distsim/sim/run"
 )
@@ -83,7 +84,7 @@ func (r *request) valueOf(x any) value {
 		return value{}
 	}
 	name := nameOf(reflect.TypeOf(x))
-	if generic, _, _ := strings.Cut(name, "["); strings.HasPrefix(generic, "distsim/checker/spec.Register") {
+	if generic, _, _ := strings.Cut(name, "["); strings.HasPrefix(generic, self.Prefix+"checker/spec.Register") {
 		plain := plainRegister(reflect.ValueOf(x))
 		x, name = plain.Interface(), fmt.Sprintf("%s[%v]", generic, plain.FieldByName("Value").Type())
 	}

@@ -13,6 +13,7 @@ import (
 	"distsim/cmd/simctl/internal/files"
 	"distsim/cmd/simctl/internal/instrument"
 	"distsim/internal/child"
+	"distsim/internal/self"
 )
 
 // merge reads the packages that explain --lines would instrument, and adds all bugs to them.
@@ -24,7 +25,7 @@ func merge(root string) (*variants.Merger, []*bug, error) {
 			case err != nil:
 			case d.Name() == "testdata":
 				return fs.SkipDir
-			case path.Ext(name) == ".go" && !strings.HasSuffix(name, "_test.go") && instrument.IsSystem("distsim/"+path.Dir(name)):
+			case path.Ext(name) == ".go" && !strings.HasSuffix(name, "_test.go") && instrument.IsSystem(self.Prefix+path.Dir(name)):
 				sources[name], err = fs.ReadFile(module, name)
 			}
 			return err

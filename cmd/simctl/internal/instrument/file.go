@@ -15,6 +15,7 @@ import (
 	"strconv"
 	"strings"
 
+	"distsim/internal/self"
 	"distsim/sim/run/probe"
 	"distsim/sim/transcript/phrase"
 )
@@ -40,7 +41,7 @@ func File(path string, src []byte) ([]byte, error) {
 	if len(r.sites) == 0 {
 		return src, nil
 	}
-	r.insert(file.Name.End(), fmt.Sprintf(`; import %spkg "distsim/sim/run/probe"`, r.name))
+	r.insert(file.Name.End(), fmt.Sprintf("; import %spkg %q", r.name, self.Prefix+"sim/run/probe"))
 	return r.appendSites(r.apply(src)), nil
 }
 

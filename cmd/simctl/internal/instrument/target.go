@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"distsim/internal/child"
+	"distsim/internal/self"
 )
 
 // Target is a program, or the tests of a package, to build with probes.
@@ -112,11 +113,11 @@ func (t Target) underTest(all []listed) (kept []listed) {
 	own := all[i].Module.Path
 	for _, p := range all {
 		switch module := p.Module.Path; {
-		case module != "distsim" && module != own && !p.Module.Main:
+		case module != self.Module && module != own && !p.Module.Main:
 			continue
-		case module == "distsim" && module != own && t.Test:
+		case module == self.Module && module != own && t.Test:
 			continue // a library of the test, whereas a simctl runs its scenarios
-		case module == "distsim" && !IsSystem(p.ImportPath):
+		case module == self.Module && !IsSystem(p.ImportPath):
 			p.GoFiles = slices.DeleteFunc(p.GoFiles, func(name string) bool { return !strings.HasSuffix(name, "_test.go") })
 		}
 		if len(p.GoFiles) > 0 {
@@ -129,8 +130,8 @@ func (t Target) underTest(all []listed) (kept []listed) {
 // IsSystem reports whether a package of distsim is a system under test. The allocator is not:
 // whether a step happens to fill a block says nothing about a bug.
 func IsSystem(pkg string) bool {
-	return strings.HasPrefix(pkg, "distsim/nodes/") && path.Base(pkg) != "invariant" && pkg != "distsim/nodes/internal/slab" ||
-		strings.HasPrefix(pkg, "distsim/sim/simtest/internal/fixtures/")
+	return strings.HasPrefix(pkg, self.Prefix+"nodes/") && path.Base(pkg) != "invariant" && pkg != self.Prefix+"nodes/internal/slab" ||
+		strings.HasPrefix(pkg, self.Prefix+"sim/simtest/internal/fixtures/")
 }
 
 // inModule is the package's directory below its module's root, such as "/nodes/wal"; "" for the root.

@@ -8,6 +8,8 @@ import (
 	"path/filepath"
 	"runtime"
 	"runtime/debug"
+
+	"distsim/internal/self"
 )
 
 // MainFolder is where the source of the running program's main function is.
@@ -26,7 +28,7 @@ func MainFolder() string {
 }
 
 // MarkPatched is the linker's flag for a simctl that is built from other sources than those in its folder.
-const MarkPatched = "-X=distsim/cmd/simctl/internal/sources.patched=true"
+const MarkPatched = "-X=" + self.Simctl + "/internal/sources.patched=true"
 
 var patched string
 

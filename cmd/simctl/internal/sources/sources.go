@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"distsim/internal/child"
+	"distsim/internal/self"
 )
 
 // ErrNotFound means that no directory leads to the sources.
@@ -48,7 +49,7 @@ func Find(ctx context.Context, pkg string, dirs ...string) (Module, error) {
 // Distsim finds the complete sources of distsim.
 func Distsim(ctx context.Context, dirs ...string) (Module, error) {
 	const remedy = "change into a checkout of distsim, or name one with --root DIR"
-	m, err := Find(ctx, "distsim/sim", dirs...)
+	m, err := Find(ctx, self.Prefix+"sim", dirs...)
 	switch {
 	case errors.Is(err, ErrNotFound):
 		return m, fmt.Errorf("%w: this folder belongs to no module that is distsim or depends on it; %s", err, remedy)

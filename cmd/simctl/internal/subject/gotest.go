@@ -17,6 +17,7 @@ import (
 	"distsim/internal/child"
 	"distsim/internal/delve"
 	"distsim/internal/lazyregexp"
+	"distsim/internal/self"
 	"distsim/internal/shell"
 	"distsim/scenarios"
 	"distsim/sim/run"
@@ -152,7 +153,7 @@ func (e *Env) startOther(ctx context.Context, dir string, env []string, test str
 	if err != nil {
 		return nil, fmt.Errorf("go cannot read that version: %w%s", err, repairIt)
 	}
-	if found, err := child.Go(ctx, dir, env, "list", "-find", "-e", "-f", "{{if .GoFiles}}{{.Name}}{{end}}", "distsim/sim/simtest", "distsim/sim/run/remote"); err == nil && found == "simtest" {
+	if found, err := child.Go(ctx, dir, env, "list", "-find", "-e", "-f", "{{if .GoFiles}}{{.Name}}{{end}}", self.Prefix+"sim/simtest", self.Prefix+"sim/run/remote"); err == nil && found == "simtest" {
 		return nil, fmt.Errorf("that version uses a distsim that is too old to run plans for simctl%s", repairIt)
 	}
 	host, err := remote.StartWith(ctx, env, dir, path, test)

@@ -57,6 +57,7 @@ func (k scenario) start(ctx context.Context) error {
 // Debug is "" for a simctl that cannot be compiled again, such as a zoo build.
 func (k scenario) Debug(file string, record uint64) string {
 	if pkg, ok := strings.CutPrefix(k.s.Env.Invoked, "go run "); ok && shell.Word(pkg) == pkg {
+		pkg, _, _ = strings.Cut(pkg, "@") // Delve takes no version
 		return delve.Scenario(pkg, files.Arg(file), record)
 	}
 	full, err := filepath.Abs(file)

@@ -18,6 +18,7 @@ import (
 	"distsim/cmd/simctl/internal/revision"
 	"distsim/faults"
 	"distsim/internal/child"
+	"distsim/internal/self"
 	"distsim/scenarios"
 	"distsim/sim/run"
 	"distsim/sim/run/reduce"
@@ -113,7 +114,7 @@ func (v *Version) compileSimctl(ctx context.Context, dir string, env []string) e
 	args := []string{"build", "-buildvcs=false", "-ldflags=-w", "-o", v.simctl}
 	// With -trimpath the next copy of a revision uses the build cache, but its dependencies are compiled a second time.
 	// That pays only if distsim is not one of them.
-	if info, ok := debug.ReadBuildInfo(); ok && info.Main.Path == "distsim" {
+	if info, ok := debug.ReadBuildInfo(); ok && info.Main.Path == self.Module {
 		args = append(args, "-trimpath")
 	}
 	if _, err := child.Go(ctx, dir, env, append(args, ".")...); err != nil {

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"distsim/internal/self"
 	"distsim/sim"
 )
 
@@ -53,7 +54,7 @@ var nodeType = reflect.TypeFor[sim.NodeID]()
 // Opaque reports whether a struct is part of the simulator, a library or the test, and not of the protocol.
 func Opaque(t reflect.Type) bool {
 	pkg := t.PkgPath()
-	return slices.Contains([]string{"distsim/sim", "distsim/nodes/wal", "distsim/nodes/internal/slab",
+	return slices.Contains([]string{self.Prefix + "sim", self.Prefix + "nodes/wal", self.Prefix + "nodes/internal/slab",
 		"testing", "sync", "sync/atomic", "time", "reflect",
 		"os", "log", "log/slog", "context", "bytes", "strings", "bufio"}, pkg) || strings.HasPrefix(pkg, "math/rand")
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"distsim/internal/display"
+	"distsim/internal/self"
 	"distsim/sim"
 )
 
@@ -86,7 +87,7 @@ func hasCompleteView(n sim.Node) bool {
 		t = t.Elem()
 	}
 	_, hasView := n.(sim.Viewer)
-	return hasView && strings.HasPrefix(t.PkgPath(), "distsim/") && !strings.HasSuffix(t.PkgPath(), "_test")
+	return hasView && strings.HasPrefix(t.PkgPath(), self.Prefix) && !strings.HasSuffix(t.PkgPath(), "_test")
 }
 
 // readDisk updates a node's last item, its unsynced files, between its steps.

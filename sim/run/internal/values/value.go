@@ -14,6 +14,7 @@ import (
 	"unicode/utf8"
 	"unsafe"
 
+	"distsim/internal/self"
 	"distsim/sim"
 	"distsim/sim/run/internal/steps"
 )
@@ -115,7 +116,7 @@ func (c *copier) copy(v reflect.Value, depth int) *value {
 
 // isVocabulary reports whether a type is an operation or a result of the checkers, whose text is complete.
 func isVocabulary(t reflect.Type) bool {
-	return strings.HasPrefix(t.PkgPath(), "distsim/sim/history") || strings.HasPrefix(t.PkgPath(), "distsim/checker")
+	return strings.HasPrefix(t.PkgPath(), self.Prefix+"sim/history") || strings.HasPrefix(t.PkgPath(), self.Prefix+"checker")
 }
 
 // omittedBy reports whether a value has a number or a string that a description lacks.

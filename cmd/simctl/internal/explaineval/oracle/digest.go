@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"distsim/internal/self"
 	"distsim/sim"
 )
 
@@ -132,5 +133,5 @@ func (d *digest) entries(v reflect.Value) {
 }
 
 func (d *digest) leavesOut(t reflect.Type, field int) bool {
-	return len(d.fields) > 0 && slices.Contains(d.fields, strings.TrimPrefix(t.PkgPath(), "distsim/")+"."+t.Name()+"."+t.Field(field).Name)
+	return len(d.fields) > 0 && slices.Contains(d.fields, strings.TrimPrefix(t.PkgPath(), self.Prefix)+"."+t.Name()+"."+t.Field(field).Name)
 }

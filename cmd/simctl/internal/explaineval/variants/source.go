@@ -9,6 +9,8 @@ import (
 	"path"
 	"slices"
 	"strings"
+
+	"distsim/internal/self"
 )
 
 // source is a parsed file, and the edits to make to its text. No edit moves a line.
@@ -56,7 +58,7 @@ func (s *source) edited() []byte {
 
 // importSwitch imports package bugswitch, whether or not the file uses it.
 func (s *source) importSwitch() {
-	s.insert(s.file.Name.End(), `; import "distsim/testdata/bugswitch"`)
+	s.insert(s.file.Name.End(), `; import "`+self.Prefix+`testdata/bugswitch"`)
 	s.edits = append(s.edits, edit{len(s.text), len(s.text), "\nvar _ = bugswitch.On\n"})
 }
 

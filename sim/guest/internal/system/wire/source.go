@@ -1,6 +1,10 @@
 package wire
 
-import "slices"
+import (
+	"slices"
+
+	"distsim/internal/self"
+)
 
 // standard lists the folders at the top of the standard library. With -trimpath nothing else tells its files from
 // those of a module whose path has no dot.
@@ -20,5 +24,5 @@ func OfProgram(function, file string) bool {
 	}
 	in := func(folder string) bool { return len(function) > len(folder) && function[:len(folder)] == folder }
 	const test = "_test.go"
-	return !in("distsim/") || in("distsim/adapters/") || in("distsim/testdata/") || file[max(len(file)-len(test), 0):] == test
+	return !in(self.Prefix) || in(self.Prefix+"adapters/") || in(self.Prefix+"testdata/") || file[max(len(file)-len(test), 0):] == test
 }
