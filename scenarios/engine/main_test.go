@@ -1,14 +1,9 @@
-package engine_test
+package engine
 
 import (
 	"testing"
 
-	"distsim/scenarios"
-	"distsim/scenarios/engine"
 	"distsim/sim/simtest/sweep"
 )
 
-func TestMain(m *testing.M) {
-	engine.All = scenarios.All
-	sweep.Main(m)
-}
+func TestMain(m *testing.M) { sweep.Main(m) }

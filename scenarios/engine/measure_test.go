@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"distsim/checker"
+	"distsim/faults"
 	"distsim/internal/testlevel"
 	"distsim/sim"
 )
@@ -265,16 +266,6 @@ func TestVaryInterruptedAtOnce(t *testing.T) {
 	}
 }
 
-// What a later value does not go with is said before the first run.
-func TestVaryRefusesBeforeItRuns(t *testing.T) {
-	s, _ := Find(All(), "twopc-variants")
-	ran := false
-	_, err := s.Experiment(context.Background(), []Value{{"participants", "1"}}, 1, 1, func(uint64) { ran = true })
-	if err == nil || ran || !strings.Contains(err.Error(), "variant=VALUE selects a single run") {
-		t.Errorf("error %v, any run %t", err, ran)
-	}
-}
-
 // A misspelt measure does not pass for one that never came.
 func TestVaryOfAnUnknownMeasure(t *testing.T) {
 	s := metered()
@@ -287,55 +278,29 @@ func TestVaryOfAnUnknownMeasure(t *testing.T) {
 	s.Experiment(context.Background(), nil, 1, 1, func(uint64) {})
 }
 
-// The experiments that simctl comes with take every measure that they show, for the first
-// value and in sweeps for every value, and name what stands beside in the same way.
-func TestSweepVaryOfOwnScenarios(t *testing.T) {
+func TestMergedPoolsRoundAlike(t *testing.T) {
 	testlevel.Costly(t)
-	for _, s := range All() {
-		if s.Vary == nil {
-			continue
+	const values = poolExact + 1000
+	for _, split := range []int64{10, values / 2, values - 10} {
+		var whole pool
+		var parts [2]pool
+		for v := range int64(values) {
+			whole.add(v)
+			parts[min(1, v/split)].add(v)
 		}
-		for _, value := range testlevel.Cases(t, 1, s.Vary.Values) {
-			takesItsMeasures(t, s, value)
-		}
-		if s.Vary.Beside == nil {
-			continue
-		}
-		var beside []string
-		for i, value := range s.Vary.Values {
-			names := []string{}
-			for _, v := range s.Vary.Beside(varied(t, s, value)) {
-				names = append(names, v.Name)
-			}
-			if i > 0 && !slices.Equal(names, beside) {
-				t.Errorf("%s with %s=%s has %v beside, want %v", s.Name, s.Vary.Param, value, names, beside)
-			}
-			beside = names
+		if parts[0].merge(&parts[1]); !reflect.DeepEqual(parts[0], whole) {
+			t.Errorf("split at %d: got %+v, want %+v", split, parts[0].times(values), whole.times(values))
 		}
 	}
 }
 
-func takesItsMeasures(t *testing.T, s *Scenario, value string) {
-	t.Helper()
-	plan := seeded(1)
-	plan.Params = planParams(varied(t, s, value))
-	names := []string{}
-	for _, m := range mustRun(t, s, plan, Options{}).Report.Measures {
-		names = append(names, m.Name)
-	}
-	for _, m := range s.Vary.Measures {
-		if !slices.Contains(names, m) {
-			t.Errorf("%s with %s=%s measures %v, not %s", s.Name, s.Vary.Param, value, names, m)
-		}
-	}
-}
+func seeded(seed uint64) faults.Plan { return faults.Plan{Version: faults.Version, Seed: seed} }
 
-// varied are the parameters of a run of an experiment.
-func varied(t *testing.T, s *Scenario, value string) Values {
+func mustRun(t *testing.T, s *Scenario, plan faults.Plan, opt Options) *Run {
 	t.Helper()
-	values, err := s.Resolve([]Value{{s.Vary.Param, value}})
+	r, err := s.Run(plan, opt)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return values
+	return r
 }

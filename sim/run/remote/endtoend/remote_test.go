@@ -1,3 +1,5 @@
+// These tests use packages that import remote. Next to its internal tests, they would make go test compile those a second time.
+
 package remote_test
 
 import (

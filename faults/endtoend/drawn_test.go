@@ -17,7 +17,7 @@ func drawnStory(k faults.Kind) string { return string(k) + "-drawn.txt" }
 // The stories of drawn faults are golden, too.
 func TestStoriesOfDrawnFaults(t *testing.T) {
 	for _, k := range faults.Kinds() {
-		if _, err := os.Stat(filepath.Join("..", "testdata", "faults", drawnStory(k))); err == nil {
+		if _, err := os.Stat(filepath.Join("..", "..", "testdata", "faults", drawnStory(k))); err == nil {
 			tellDrawn(t, k)
 		}
 	}

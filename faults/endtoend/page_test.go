@@ -20,7 +20,7 @@ import (
 )
 
 // docs/faults.md is made from what the types say of themselves and from their golden
-// stories, so that it cannot be out of date: go test ./faults -update rewrites it.
+// stories, so that it cannot be out of date: go test ./faults/endtoend -update rewrites it.
 func TestFaultsPage(t *testing.T) {
 	page := faultsPage(t)
 	if leak := goSpelling.Find(codeSpan.ReplaceAll(page, nil)); leak != nil {
@@ -34,7 +34,7 @@ const pageHead = `# Faults
 
 This page lists every kind of fault, with its fields.
 [plans.md](plans.md#faults) explains when a fault is injected (~at:~, ~after:~, ~moment:~) and how long it lasts (~for:~).
-~go test ./faults -update~ generates the page.
+~go test ./faults/endtoend -update~ generates the page.
 
 ## Choose the faults
 
@@ -250,7 +250,7 @@ func faultsPage(t *testing.T) []byte {
 		fmt.Fprintf(&page, "\n## %s\n\n%s\n%s", f.Kind(), inPlanTerms(f, doc), conditions(f.Kind()))
 		stories := storiesOf(t, f.Kind())
 		if len(stories) == 0 {
-			t.Logf("docs/faults.md has no section on %s: go test ./faults -update writes it, from the comment on the type %s and a story of one that is drawn; read both", f.Kind(), name)
+			t.Logf("docs/faults.md has no section on %s: go test ./faults/endtoend -update writes it, from the comment on the type %s and a story of one that is drawn; read both", f.Kind(), name)
 			tellDrawn(t, f.Kind())
 			stories = storiesOf(t, f.Kind())
 		}
@@ -295,7 +295,7 @@ func conditions(k faults.Kind) string {
 func typeDocs(t *testing.T) map[string]string {
 	t.Helper()
 	docs := map[string]string{}
-	files, err := filepath.Glob("*.go")
+	files, err := filepath.Glob("../*.go")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -316,7 +316,7 @@ func typeDocs(t *testing.T) map[string]string {
 // storiesOf lists a kind's stories: kind.txt, or kind-variant.txt.
 func storiesOf(t *testing.T, kind faults.Kind) []string {
 	t.Helper()
-	files, err := os.ReadDir(filepath.Join("..", "testdata", "faults"))
+	files, err := os.ReadDir(filepath.Join("..", "..", "testdata", "faults"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -344,7 +344,7 @@ func plainExample(t *testing.T, stories []string, kind faults.Kind) string {
 // exampleIn is how a story's plan writes the fault.
 func exampleIn(t *testing.T, story string, kind faults.Kind) string {
 	t.Helper()
-	text, err := os.ReadFile(filepath.Join("..", "testdata", "faults", story))
+	text, err := os.ReadFile(filepath.Join("..", "..", "testdata", "faults", story))
 	if err != nil {
 		t.Fatal(err)
 	}

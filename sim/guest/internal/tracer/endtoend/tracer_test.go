@@ -1,5 +1,7 @@
 //go:build linux && amd64
 
+// These tests use packages that import tracer. Next to its internal tests, they would make go test compile those a second time.
+
 package tracer_test
 
 import (

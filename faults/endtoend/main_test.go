@@ -1,3 +1,5 @@
+// These tests use packages that import faults. Next to its internal tests, they would make go test compile those a second time.
+
 package faults_test
 
 import (

@@ -1,3 +1,5 @@
+// These tests use packages that import maelstrom. Next to its internal tests, they would make go test compile those a second time.
+
 package maelstrom_test
 
 import (
@@ -34,7 +36,7 @@ func TestMain(m *testing.M) {
 }
 
 // root is the folder of the repository, where simctl runs.
-const root = "../../../.."
+const root = "../../../../.."
 
 // challenges are the flags that Gossip Glomers gives for each part, and some for the workloads that it lacks.
 var challenges = map[string]string{

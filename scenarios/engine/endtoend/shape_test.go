@@ -1,11 +1,12 @@
-package engine
+package engine_test
 
 import (
 	"slices"
 	"strings"
 	"testing"
 
-	"distsim/faults"
+	"distsim/scenarios"
+	"distsim/scenarios/engine"
 )
 
 // A shape is a function of the seed and of what is given, and each parameter draws by itself.
@@ -21,7 +22,7 @@ func TestShapes(t *testing.T) {
 		if !slices.Equal(v, again) {
 			t.Fatalf("seed %d has the shapes %v and %v", seed, v, again)
 		}
-		fixed, _ := s.Shape(seed, []Value{{"nodes", "9"}})
+		fixed, _ := s.Shape(seed, []engine.Value{{Name: "nodes", Text: "9"}})
 		for i := range v {
 			if v[i].Name != "nodes" && v[i] != fixed[i] {
 				t.Errorf("seed %d: with nodes=9, %v becomes %v", seed, v[i], fixed[i])
@@ -49,7 +50,7 @@ func TestShapesKeepTheDeclaredProperties(t *testing.T) {
 		if v, _ := s.Shape(seed, nil); v.Int("ppm") > v.Int("bound") {
 			t.Errorf("seed %d draws more drift than leases allow for: %v", seed, v)
 		}
-		if v, _ := s.Shape(seed, []Value{{"ppm", "500000"}}); v.Int("ppm") <= v.Int("bound") {
+		if v, _ := s.Shape(seed, []engine.Value{{Name: "ppm", Text: "500000"}}); v.Int("ppm") <= v.Int("bound") {
 			t.Errorf("seed %d: ppm=500000 exceeds the default bound, but not the drawn one: %v", seed, v)
 		}
 	}
@@ -57,11 +58,12 @@ func TestShapesKeepTheDeclaredProperties(t *testing.T) {
 
 // Every value that hunts draw is one that the parameter takes.
 func TestDrawnValuesAreValid(t *testing.T) {
-	for _, s := range All() {
+	for _, s := range scenarios.All() {
 		for _, p := range s.Params {
 			for _, text := range p.Draw {
-				if _, want := p.read(text); want != "" {
-					t.Errorf("%s draws %s=%s: want %s", s.Name, p.Name, text, want)
+				alone := engine.Scenario{Name: s.Name, Params: []engine.Param{p}}
+				if _, err := alone.Resolve([]engine.Value{{Name: p.Name, Text: text}}); err != nil {
+					t.Errorf("%s draws %s=%s: %v", s.Name, p.Name, text, err)
 				}
 			}
 			if len(p.Draw) > 0 && !slices.Contains(p.Draw, p.Default) {
@@ -74,29 +76,22 @@ func TestDrawnValuesAreValid(t *testing.T) {
 // A drawn hunt finds in a seed what its plan and its command repeat, and other hunts keep the
 // defaults.
 func TestDrawnHunt(t *testing.T) {
-	s := named("raft")
+	s := alarmed(named("raft"))
 	for _, drawn := range []bool{true, false} {
-		h := &Hunt{Scenario: s, Params: []Value{{"ops", "50"}}, From: 2, To: 5, Workers: 1, Drawn: drawn}
-		w, err := h.shape(3)
-		if err != nil {
-			t.Fatal(err)
-		}
+		h := engine.Hunt{Scenario: s, Params: []engine.Value{{Name: "ops", Text: "50"}}, From: 3, To: 3, Workers: 1, Drawn: drawn}
+		found := mustHunt(t, h).Failures[0]
 		usual, _ := s.Resolve(h.Params)
-		if slices.Equal(w, usual) == drawn {
-			t.Errorf("drawn is %t, and seed 3 has %v", drawn, w)
+		if slices.Equal(found.Report.Params, usual) == drawn {
+			t.Errorf("drawn is %t, and seed 3 has %v", drawn, found.Report.Params)
 		}
-		run, err := s.runIn(nil, faults.Plan{Version: faults.Version, Seed: 3, Params: planParams(w)}, Options{Drawn: drawn})
-		if err != nil {
-			t.Fatal(err)
-		}
-		if again := mustRun(t, s, run.Result.Recorded(), Options{}); again.Report.TraceHash != run.Report.TraceHash {
+		if again := mustRun(t, s, found.Plan, engine.Options{}); again.Report.TraceHash != found.Report.TraceHash {
 			t.Errorf("drawn is %t: the plan of seed 3 makes another run", drawn)
 		}
 		want := "replay raft --seed 3 --set ops=50"
 		if drawn {
 			want = "replay raft --seed 3 --shape drawn --set ops=50"
 		}
-		if got := strings.Join(h.replayArgs(run.Report), " "); got != want {
+		if got := strings.Join(found.Replay, " "); got != want {
 			t.Errorf("it is repeated by %q, want %q", got, want)
 		}
 	}

@@ -1,27 +1,25 @@
-package engine
+package engine_test
 
 import (
 	"context"
 	"slices"
 	"testing"
 
-	"distsim/faults"
+	"distsim/scenarios"
+	"distsim/scenarios/engine"
 	"distsim/sim"
+	"distsim/sim/run"
 )
 
 // BenchmarkRun is one checked run of each scenario, as a hunt makes them.
 func BenchmarkRun(b *testing.B) {
-	for _, s := range All() {
+	for _, s := range scenarios.All() {
 		b.Run(s.Name, func(b *testing.B) {
 			b.ReportAllocs()
 			var events uint64
 			w := sim.New(sim.Config{})
 			for seed := uint64(1); b.Loop(); seed++ {
-				run, err := s.runIn(w, faults.Plan{Version: faults.Version, Seed: seed}, Options{})
-				if err != nil {
-					b.Fatal(err)
-				}
-				events += run.Report.Events
+				events += runWith(b, s, seeded(seed), run.Options{World: w}).World.Events()
 			}
 			b.ReportMetric(float64(b.Elapsed().Nanoseconds())/float64(events), "ns/event")
 		})
@@ -31,11 +29,11 @@ func BenchmarkRun(b *testing.B) {
 // BenchmarkHunt is a hunt of one seed range on one worker and on two, in turns: the
 // ratio is how many times faster two are.
 func BenchmarkHunt(b *testing.B) {
-	raft, _ := Find(All(), "raft")
+	raft, _ := engine.Find(scenarios.All(), "raft")
 	var took [2][]float64
 	for b.Loop() {
 		for i := range took {
-			h := Hunt{Scenario: raft, From: 1, To: 200, Workers: i + 1}
+			h := engine.Hunt{Scenario: raft, From: 1, To: 200, Workers: i + 1}
 			rep, err := h.Run(context.Background())
 			if err != nil || rep.Ran != 200 {
 				b.Fatalf("%d runs: %v", rep.Ran, err)
@@ -57,18 +55,15 @@ func BenchmarkHunt(b *testing.B) {
 func BenchmarkPlanners(b *testing.B) {
 	for _, name := range []string{"raft", "twopc", "shard", "es", "kv-crdt"} {
 		b.Run(name, func(b *testing.B) {
-			s, _ := Find(All(), name)
+			s, _ := engine.Find(scenarios.All(), name)
 			var took, events [2]float64
 			w := sim.New(sim.Config{})
 			for seed := uint64(1); b.Loop(); seed++ {
 				before := b.Elapsed()
-				run, err := s.runIn(w, faults.Plan{Version: faults.Version, Seed: seed}, Options{Drawn: true})
-				if err != nil {
-					b.Fatal(err)
-				}
-				i := min(len(run.Result.Scenes), 1)
+				r := runWith(b, s, seeded(seed), run.Options{World: w, Thorough: true})
+				i := min(len(r.Scenes), 1)
 				took[i] += float64(b.Elapsed() - before)
-				events[i] += float64(run.Report.Events)
+				events[i] += float64(r.World.Events())
 			}
 			b.ReportMetric(took[1]/events[1]/(took[0]/events[0]), "scenes/timed")
 		})

@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	"fmt"
@@ -7,6 +7,8 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/testlevel"
+	"distsim/scenarios"
+	"distsim/scenarios/engine"
 	"distsim/sim"
 	"distsim/sim/explore"
 	"distsim/sim/run"
@@ -40,7 +42,7 @@ func TestSkimmedCasesKeepOverrides(t *testing.T) {
 	wantSameSkimmed(t, f, lost)
 }
 
-func wantSameSkimmed(t *testing.T, f Family, overrides []faults.Override) {
+func wantSameSkimmed(t *testing.T, f engine.Family, overrides []faults.Override) {
 	t.Helper()
 	s, w := named("twopc-exhaustive"), sim.New(sim.Config{})
 	plan := faults.Plan{Seed: 1, Params: planParams(f.Params), Overrides: overrides}
@@ -48,10 +50,7 @@ func wantSameSkimmed(t *testing.T, f Family, overrides []faults.Override) {
 	search := func(skim bool) (cases []string) {
 		f.Bounds.Skim = skim
 		explore.Run(f.Bounds, func(c *explore.Case) string {
-			r, err := s.resultIn(w, plan, Options{explored: c})
-			if err != nil {
-				t.Fatal(err)
-			}
+			r := runWith(t, s, plan, run.Options{World: w, Chooser: c, Explore: c.Explore()})
 			cases = append(cases, fmt.Sprint(c, r.Verdict(), r.Hash))
 			return ""
 		})
@@ -64,7 +63,7 @@ func wantSameSkimmed(t *testing.T, f Family, overrides []faults.Override) {
 
 // A Chooser that agrees with the seed changes no run by coming and going, whatever the faults.
 func TestSweepChooserComesAndGoes(t *testing.T) {
-	s, _ := Find(All(), "raft")
+	s, _ := engine.Find(scenarios.All(), "raft")
 	from, to := sweep.Seeds(t, testlevel.Size(2, 10), 500)
 	for seed := uint64(from); seed <= uint64(to); seed++ {
 		w, asked := sim.New(sim.Config{}), 0
@@ -75,11 +74,8 @@ func TestSweepChooserComesAndGoes(t *testing.T) {
 			return drawn
 		})
 		everyThird := &sim.Explore{Next: func(event uint64) uint64 { return (event + 2) / 3 * 3 }}
-		got, err := s.here(seeded(seed), run.Options{World: w, Chooser: agrees, Explore: everyThird}, false)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if want := mustRun(t, s, seeded(seed), Options{}).Result; got.Hash != want.Hash || asked == 0 {
+		got := runWith(t, s, seeded(seed), run.Options{World: w, Chooser: agrees, Explore: everyThird})
+		if want := mustRun(t, s, seeded(seed), engine.Options{}).Result; got.Hash != want.Hash || asked == 0 {
 			t.Fatalf("seed %d: hash %x after %d questions, and %x without a Chooser", seed, got.Hash, asked, want.Hash)
 		}
 	}
