@@ -3,6 +3,7 @@ package main
 import (
 	"encoding/json"
 	"fmt"
+	"os"
 	"path/filepath"
 	"strings"
 	"time"
@@ -52,12 +53,19 @@ func (w *workspace) buildRelease(path string) error {
 	if runAll(w.command(".", "git", "cat-file", "-e", released+"^{commit}")) != nil {
 		return fmt.Errorf("%w: no commit %s in this clone", errSkipped, released)
 	}
-	archive := filepath.Join(w.dir, "release.tar")
+	cache, err := os.UserCacheDir()
+	if err != nil {
+		return err
+	}
+	// The folder is fixed so that Go's build cache applies. With -trimpath it would compile the standard library again.
+	sources, archive := filepath.Join(cache, "distsim", "releases", released), filepath.Join(w.dir, "release.tar")
+	if err := os.MkdirAll(sources, 0o777); err != nil {
+		return err
+	}
 	return runAll(
-		w.command(".", "git", "archive", "--prefix=release/", "-o", archive, released),
-		w.command(w.dir, "tar", "-xf", archive),
-		// With -trimpath the build cache works across temporary directories.
-		w.command(filepath.Join(w.dir, "release"), "go", "build", "-trimpath", "-o", path, "./cmd/simctl"),
+		w.command(".", "git", "archive", "-o", archive, released),
+		w.command(sources, "tar", "-xf", archive),
+		w.command(sources, "go", "build", "-o", path, "./cmd/simctl"),
 	)
 }
 
