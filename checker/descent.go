@@ -36,7 +36,8 @@ type descent struct {
 	choices  []choice // those of all turns
 	slots    states   // the initial state, those of the choices, and some spare ones
 	dead     deadEnds
-	window   []int32 // memory for candidates
+	window   []int32 // the result of candidates; empty once an answered operation has moved
+	urgent   int32   // likewise
 }
 
 // task is an operation that wants a place.
@@ -316,9 +317,11 @@ func (d *descent) listDoubtful(at *turn) {
 // needed reports whether an operation needs the doubtful one that led to the last turn. If not,
 // that one can come later or not at all, which is tried elsewhere.
 func (d *descent) needed(at *turn, task, next int32) bool {
-	if !d.isDoubtful(at.taken) {
-		return true
-	}
+	return !d.isDoubtful(at.taken) || d.dependsOnTaken(at, task, next)
+}
+
+// dependsOnTaken is the rare case of needed, which is apart so that Go inlines the common one.
+func (d *descent) dependsOnTaken(at *turn, task, next int32) bool {
 	before := d.path[len(d.path)-2].state
 	other := next + 1
 	if !d.step(other, before, d.task(task)) {
@@ -355,9 +358,12 @@ func (d *descent) rank(at *turn, from int32) {
 
 func (d *descent) sort(list []choice) {
 	slices.SortStableFunc(list, func(a, b choice) int {
-		if d.asAsked {
+		switch {
+		case d.asAsked:
 			return cmp.Compare(d.task(a.task).from, d.task(b.task).from)
+		case a.rank != b.rank:
+			return int(a.rank - b.rank)
 		}
-		return cmp.Or(int(a.rank-b.rank), cmp.Compare(d.task(a.task).to, d.task(b.task).to))
+		return cmp.Compare(d.task(a.task).to, d.task(b.task).to)
 	})
 }

@@ -77,6 +77,7 @@ func (d *descent) place(task int32) {
 	d.reach = max(d.reach, t.from)
 	if !d.isDoubtful(task) {
 		d.pending.remove(task)
+		d.window = d.window[:0]
 		d.deepest = max(d.deepest, len(d.answered)-d.pending.len)
 		return
 	}
@@ -94,6 +95,7 @@ func (d *descent) unplace(task int32) {
 	t.placed = false
 	if !d.isDoubtful(task) {
 		d.pending.restore(task)
+		d.window = d.window[:0]
 		return
 	}
 	d.used = d.used[:len(d.used)-1]
@@ -125,9 +127,11 @@ func without(sorted []int32, x int32) []int32 {
 
 // candidates are the pending operations that began by the first return among all pending ones, that
 // of urgent: only they can come next. All others that began by then have a place, and no later one
-// has, so the list also identifies the placed ones. It is valid until the next call.
+// has, so the list also identifies the placed ones. It is valid until the order changes.
 func (d *descent) candidates() (window []int32, urgent int32) {
-	d.window = d.window[:0]
+	if len(d.window) > 0 {
+		return d.window, d.urgent
+	}
 	until := uint64(math.MaxUint64)
 	for i := d.pending.first(); int(i) < len(d.answered) && d.answered[i].from <= until; i = d.pending.next[i] {
 		d.window = append(d.window, i)
@@ -135,5 +139,6 @@ func (d *descent) candidates() (window []int32, urgent int32) {
 			urgent, until = i, to
 		}
 	}
+	d.urgent = urgent
 	return d.window, urgent
 }
