@@ -26,15 +26,15 @@ func (c *club) fates(k uint64) []string {
 
 func TestOverridesFixOneDecisionEach(t *testing.T) {
 	list := []faults.Override{
-		{message(n(1), n(2), 10, sim.ForLoss), sim.Chance, 1},
-		{message(n(1), n(2), 11, sim.ForDuplicate), sim.Chance, 1},
-		{message(n(1), n(2), 12, sim.ForLatency), sim.Value, int64(7 * ms)},
-		{message(n(1), n(2), 900_000, sim.ForLoss), sim.Chance, 1},
-		{message(n(1), n(2), 13, sim.ForLatency), sim.Pick, 1}, // of the wrong kind
+		{ID: message(n(1), n(2), 10, sim.ForLoss), Kind: sim.Chance, Value: 1},
+		{ID: message(n(1), n(2), 11, sim.ForDuplicate), Kind: sim.Chance, Value: 1},
+		{ID: message(n(1), n(2), 12, sim.ForLatency), Kind: sim.Value, Value: int64(7 * ms)},
+		{ID: message(n(1), n(2), 900_000, sim.ForLoss), Kind: sim.Chance, Value: 1},
+		{ID: message(n(1), n(2), 13, sim.ForLatency), Kind: sim.Pick, Value: 1}, // of the wrong kind
 	}
 	copied := message(n(1), n(2), 11, sim.ForLatency)
 	copied.Copy = 1
-	list = append(list, faults.Override{copied, sim.Value, int64(3 * ms)})
+	list = append(list, faults.Override{ID: copied, Kind: sim.Value, Value: int64(3 * ms)})
 	chooser := faults.Overrides(list, nil)
 	club := newClub(3, sim.Config{Records: true, Chooser: chooser})
 	club.runTo(300 * ms)
@@ -56,7 +56,7 @@ func TestOverridesLeaveTheRestToTheNextChooser(t *testing.T) {
 		}
 		return drawn
 	})
-	list := []faults.Override{{message(n(1), n(2), 10, sim.ForLatency), sim.Value, 0}}
+	list := []faults.Override{{ID: message(n(1), n(2), 10, sim.ForLatency), Kind: sim.Value, Value: 0}}
 	club := newClub(2, sim.Config{Records: true, Chooser: faults.Overrides(list, slow)})
 	club.runTo(300 * ms)
 	if a, b := club.fates(9)[0], club.fates(10)[0]; a != "delivered 3ms" || b != "delivered 0s" {
@@ -66,8 +66,8 @@ func TestOverridesLeaveTheRestToTheNextChooser(t *testing.T) {
 
 func TestOverridesOfCrashesAndSyncs(t *testing.T) {
 	list := []faults.Override{
-		{sim.Identity{Subject: sim.OfCrash, Node: n(1), K: 1, Purpose: sim.ForKept}, sim.Pick, 1000},
-		{sim.Identity{Subject: sim.OfSync, Node: n(1), Name: "directory", K: 1, Purpose: sim.ForLatency}, sim.Value, int64(5 * time.Second)},
+		{ID: sim.Identity{Subject: sim.OfCrash, Node: n(1), K: 1, Purpose: sim.ForKept}, Kind: sim.Pick, Value: 1000},
+		{ID: sim.Identity{Subject: sim.OfSync, Node: n(1), Name: "directory", K: 1, Purpose: sim.ForLatency}, Kind: sim.Value, Value: int64(5 * time.Second)},
 	}
 	chooser := faults.Overrides(list, nil)
 	club := newClub(1, sim.Config{Chooser: chooser})
@@ -89,20 +89,20 @@ func TestOverridesThatMakeNoSenseAreRefused(t *testing.T) {
 		o    faults.Override
 		want string
 	}{
-		{faults.Override{hello(sim.ForLoss), sim.Value, 1}, "lost cannot be overridden"},
-		{faults.Override{hello(sim.ForKept), sim.Pick, 1}, "kept cannot be overridden for message"},
-		{faults.Override{hello(sim.ForLoss), sim.Chance, 2}, "lost is 2, want 0 or 1"},
-		{faults.Override{hello(sim.ForLatency), sim.Value, -1}, "cannot be negative"},
-		{faults.Override{withCopy(hello(sim.ForLoss)), sim.Chance, 1}, "copy is 1"},
-		{faults.Override{message(n(1), n(2), 0, sim.ForLoss), sim.Chance, 1}, "k is missing"},
-		{faults.Override{message(n(1), 0, 1, sim.ForLoss), sim.Chance, 1}, "the receiver is missing"},
-		{faults.Override{sim.Identity{Subject: sim.OfRecord, K: 1}, sim.Pick, 1}, "value cannot be overridden for record 1"},
+		{faults.Override{ID: hello(sim.ForLoss), Kind: sim.Value, Value: 1}, "lost cannot be overridden"},
+		{faults.Override{ID: hello(sim.ForKept), Kind: sim.Pick, Value: 1}, "kept cannot be overridden for message"},
+		{faults.Override{ID: hello(sim.ForLoss), Kind: sim.Chance, Value: 2}, "lost is 2, want 0 or 1"},
+		{faults.Override{ID: hello(sim.ForLatency), Kind: sim.Value, Value: -1}, "cannot be negative"},
+		{faults.Override{ID: withCopy(hello(sim.ForLoss)), Kind: sim.Chance, Value: 1}, "copy is 1"},
+		{faults.Override{ID: message(n(1), n(2), 0, sim.ForLoss), Kind: sim.Chance, Value: 1}, "k is missing"},
+		{faults.Override{ID: message(n(1), 0, 1, sim.ForLoss), Kind: sim.Chance, Value: 1}, "the receiver is missing"},
+		{faults.Override{ID: sim.Identity{Subject: sim.OfRecord, K: 1}, Kind: sim.Pick, Value: 1}, "value cannot be overridden for record 1"},
 	} {
 		if err := c.o.Check(); err == nil || !strings.Contains(err.Error(), c.want) {
 			t.Errorf("%v: %v, want %q", c.o, err, c.want)
 		}
 	}
-	twice := faults.Override{hello(sim.ForLoss), sim.Chance, 1}
+	twice := faults.Override{ID: hello(sim.ForLoss), Kind: sim.Chance, Value: 1}
 	p := faults.Plan{Version: faults.Version, Scenario: "s", Overrides: []faults.Override{twice, twice}}
 	if err := p.Check(); err == nil || !strings.Contains(err.Error(), "override 2: message n1>n2 faults_test.hello #1 is overridden twice (lost)") {
 		t.Errorf("two overrides of one decision: %v", err)

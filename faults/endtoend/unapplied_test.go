@@ -56,9 +56,9 @@ func TestFaultsThatNeverStruckAreListed(t *testing.T) {
 
 func TestOverridesThatDecidedNothingAreListed(t *testing.T) {
 	chooser := faults.Overrides([]faults.Override{
-		{message(n(1), n(2), 10, sim.ForLoss), sim.Chance, 1},
-		{message(n(1), n(2), 900_000, sim.ForLoss), sim.Chance, 1},
-		{message(n(1), n(2), 13, sim.ForLatency), sim.Pick, 1},
+		{ID: message(n(1), n(2), 10, sim.ForLoss), Kind: sim.Chance, Value: 1},
+		{ID: message(n(1), n(2), 900_000, sim.ForLoss), Kind: sim.Chance, Value: 1},
+		{ID: message(n(1), n(2), 13, sim.ForLatency), Kind: sim.Pick, Value: 1},
 	}, nil)
 	club := newClub(2, sim.Config{Chooser: chooser})
 	club.runTo(300 * ms)
@@ -82,7 +82,7 @@ func TestOperationsAndReseedsThatNeverCameAreListed(t *testing.T) {
 func TestNodesOfOverridesWorkloadAndReseedMustExist(t *testing.T) {
 	w := newClub(3, sim.Config{}).world
 	lost := func(from, to sim.NodeID) faults.Plan {
-		return faults.Plan{Overrides: []faults.Override{{message(n(1), n(2), 1, sim.ForLoss), sim.Chance, 1}, {message(from, to, 1, sim.ForLoss), sim.Chance, 1}}}
+		return faults.Plan{Overrides: []faults.Override{{ID: message(n(1), n(2), 1, sim.ForLoss), Kind: sim.Chance, Value: 1}, {ID: message(from, to, 1, sim.ForLoss), Kind: sim.Chance, Value: 1}}}
 	}
 	for want, plan := range map[string]faults.Plan{
 		"overrides 1 message to":   lost(n(1), n(9)),

@@ -79,7 +79,7 @@ func TestExportOfAGoTest(t *testing.T) {
 	if testing.Short() {
 		t.Skip("compiles a test binary")
 	}
-	const test = "distsim/sim/run/remote.TestRegister"
+	const test = "distsim/sim/run/remote/endtoend.TestRegister"
 	r := inModule(t, "").run("export", "--test", test, "--seed", "3", "--format", "jsonl")
 	run, err := portable.Read(strings.NewReader(r.stdout))
 	if r.code != 0 || err != nil {

@@ -30,12 +30,12 @@ func TestSystemOfAGoTest(t *testing.T) {
 		t.Skip("compiles a test binary")
 	}
 	out := t.TempDir()
-	const name = "go-test/distsim/sim/run/remote.TestRegister"
-	hunt := inModule(t, "sim").run("hunt", "--test", "./run/remote.TestRegister", "--seeds", "1-200", "--out", out, "-j", "2")
+	const name = "go-test/distsim/sim/run/remote/endtoend.TestRegister"
+	hunt := inModule(t, "sim").run("hunt", "--test", "./run/remote/endtoend.TestRegister", "--seeds", "1-200", "--out", out, "-j", "2")
 	if hunt.code != 1 || !strings.Contains(hunt.stdout, name+": FAIL, seed ") || !strings.Contains(hunt.stdout, "linearizable") {
 		t.Fatalf("hunt: exit %d\n%s%s", hunt.code, hunt.stdout, hunt.stderr)
 	}
-	plans, err := filepath.Glob(filepath.Join(out, "remote.TestRegister-*.yaml"))
+	plans, err := filepath.Glob(filepath.Join(out, "endtoend.TestRegister-*.yaml"))
 	if err != nil || len(plans) != 1 {
 		t.Fatalf("the hunt left %v, want one plan", plans)
 	}
@@ -49,7 +49,7 @@ func TestSystemOfAGoTest(t *testing.T) {
 	if err := os.WriteFile(known, []byte("version: 1\ncause: linearizable: stale read\nreason: later\nplan: "+plans[0]), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	hunt = inModule(t, "sim").run("hunt", "--test", "./run/remote.TestRegister", "--seeds", "1-20", "--out", out, "--known", known)
+	hunt = inModule(t, "sim").run("hunt", "--test", "./run/remote/endtoend.TestRegister", "--seeds", "1-20", "--out", out, "--known", known)
 	if hunt.code != 0 || !strings.Contains(hunt.stdout, "still fails this way") || strings.Count(hunt.stderr, "building and starting") != 1 {
 		t.Errorf("hunt --known: exit %d, want 0 and one start of the test\n%s%s", hunt.code, hunt.stdout, hunt.stderr)
 	}
@@ -72,7 +72,7 @@ func TestSystemOfAGoTest(t *testing.T) {
 // What a test has to say of a run reaches simctl, and so does what is wrong with a plan.
 func TestSweepGoTestThatObjects(t *testing.T) {
 	sweep.Only(t)
-	const test = "distsim/sim/run/remote.TestRegister"
+	const test = "distsim/sim/run/remote/endtoend.TestRegister"
 	plan := filepath.Join(t.TempDir(), "p.yaml")
 	write := func(text string) {
 		if err := os.WriteFile(plan, []byte("version: 1\nscenario: go-test/"+test+"\nseed: 1\n"+text), 0o644); err != nil {
@@ -85,7 +85,7 @@ func TestSweepGoTestThatObjects(t *testing.T) {
 	if r := inModule(t, "").run("hunt", "--test", test, "--seeds", "98"); r.code != 2 || !strings.Contains(r.stderr, "stopped while building the world for seed 98") {
 		t.Errorf("a test that ends itself while it builds the world: exit %d\n%s%s", r.code, r.stdout, r.stderr)
 	}
-	if r := inModule(t, "").run("run", "--test", "distsim/sim/run/remote.FuzzRegister"); r.code != 0 || !strings.Contains(r.stdout, "8 operations (all ok)") {
+	if r := inModule(t, "").run("run", "--test", "distsim/sim/run/remote/endtoend.FuzzRegister"); r.code != 0 || !strings.Contains(r.stdout, "8 operations (all ok)") {
 		t.Errorf("a fuzz target: exit %d\n%s%s", r.code, r.stdout, r.stderr)
 	}
 	write("faults:\n  - crash: {target: n7}\n    at: 1ms\n")
