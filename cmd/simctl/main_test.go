@@ -6,6 +6,8 @@ import (
 	"os/exec"
 	"strings"
 	"testing"
+
+	"distsim/internal/self"
 )
 
 // Every command, tracer and guest.Func node starts this executable, and pays for its initializers.
@@ -24,7 +26,7 @@ func TestInitializersStaySmall(t *testing.T) {
 			continue
 		}
 		all += allocs
-		if strings.HasPrefix(name, "distsim/") {
+		if strings.HasPrefix(name, self.Prefix) {
 			own += allocs
 		}
 		if name == "distsim/sim/guest/internal/tracer" { // a tracer runs no later one

@@ -5,6 +5,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"distsim/internal/self"
 )
 
 func TestAPackageOfDistsimMayNotSetAVariableOfAnother(t *testing.T) {
@@ -13,10 +15,10 @@ func TestAPackageOfDistsimMayNotSetAVariableOfAnother(t *testing.T) {
 		module, code string
 		want         int
 	}{
-		{"distsim", "func init() { a.Open = func() {} }", 1},
-		{"distsim", "func f() (n int) { n, a.Open = 1, nil; return n }", 1},
-		{"distsim", "func f(a *struct{ Open func() }) { a.Open = nil }", 0},
-		{"distsim", "func f() { a.Open() }", 0},
+		{self.Module, "func init() { a.Open = func() {} }", 1},
+		{self.Module, "func f() (n int) { n, a.Open = 1, nil; return n }", 1},
+		{self.Module, "func f(a *struct{ Open func() }) { a.Open = nil }", 0},
+		{self.Module, "func f() { a.Open() }", 0},
 		{"example.com/own", "func init() { a.Open = nil }", 0},
 	} {
 		dir := t.TempDir()

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"distsim/internal/self"
 	"distsim/internal/testlevel"
 )
 
@@ -43,8 +44,8 @@ func TestExempt(t *testing.T) {
 	tests := map[string]bool{
 		"distsim/sim": false, "distsim/sim/history": false, "distsim/nodes/simtest": false, "distsim/faults/planfile": false,
 		"distsim/sim/simtest": true, "distsim/sim/simtest/gen": true, "distsim/sim/run": true, "distsim/sim/input/escape": true, "distsim/sim/simtester": false,
-		"distsim": true, "distsim/cmd/simctl": true, "distsim/scenarios": true, "distsim/checker": true,
-		"example.com/app/cmd": false, "example.com/distsim/cmd": false, "distsimulator/cmd": false, "distsim/simple": true,
+		self.Module: true, "distsim/cmd/simctl": true, "distsim/scenarios": true, "distsim/checker": true,
+		"example.com/app/cmd": false, "example.com/distsim/cmd": false, "distsimulator/cmd": false, self.Prefix + "simple": true,
 	}
 	for path, want := range tests {
 		if got := exempt(path); got != want {

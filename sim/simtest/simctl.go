@@ -20,8 +20,8 @@ func simctlCommand(module, root, workspace string) string {
 	uses := usageOf(module, root)
 	switch {
 	case workspace != "" && isVendoredWithout(workspace, pkg):
-		return "go run -mod=readonly " + pkg // a workspace forbids -mod=mod
-	case workspace != "" || root == "" || uses.complete:
+		return "go get -tool " + pkg + " && go work vendor && " + plain
+	case workspace != "" || root == "" || uses.complete: // a workspace needs no -mod=mod, and forbids it
 		return plain
 	case uses.published != "":
 		return plain + "@" + uses.published
@@ -39,18 +39,21 @@ type usage struct {
 
 func usageOf(module, root string) (u usage) {
 	text, _ := os.ReadFile(filepath.Join(root, "go.mod")) // without one, nothing is known
-	replaced := false
+	replaced, verb := false, ""
 	for line := range strings.Lines(string(text)) {
 		line, _, _ = strings.Cut(line, "//")
 		words := strings.Fields(strings.ReplaceAll(line, `"`, ""))
-		i := slices.Index(words, module)
+		if len(words) > 0 && slices.Contains([]string{"module", "tool", "require", "replace", "exclude"}, words[0]) {
+			verb, words = words[0], words[1:] // it also applies to the lines of a block
+		}
 		switch {
-		case slices.Contains(words, module+"/cmd/simctl"), i == 1 && words[0] == "module":
+		case len(words) == 0:
+		case verb == "module" && words[0] == module, verb == "tool" && words[0] == module+"/cmd/simctl":
 			u.complete = true
-		case i >= 0 && slices.Contains(words, "=>"):
+		case verb == "replace" && words[0] == module:
 			replaced = true
-		case i >= 0 && i+1 < len(words):
-			u.published = words[i+1]
+		case verb == "require" && words[0] == module && len(words) > 1:
+			u.published = words[1]
 		}
 	}
 	if replaced {

@@ -25,11 +25,12 @@ func TestSimctlCommandFitsTheModule(t *testing.T) {
 		{"a tool in a comment", replaced + "// tool " + pkg + "\n", nil, "go run -mod=mod " + pkg},
 		{"itself", "module " + module + "\n", nil, "go run " + pkg},
 		{"published", required, nil, "go run " + pkg + "@v1.2.3"},
+		{"another version excluded", required + "exclude " + module + " v1.3.0\n", nil, "go run " + pkg + "@v1.2.3"},
 		{"published and vendored", required, vendored, "go run " + pkg + "@v1.2.3"},
 		{"vendored", replaced, vendored, "go get -tool " + pkg + " && go mod vendor && go run " + pkg},
 		{"a vendored tool", replaced + "tool " + pkg + "\n", append(vendored, "vendor/"+pkg+"/main.go"), "go run " + pkg},
 		{"workspace", replaced, []string{"go.work"}, "go run " + pkg},
-		{"vendored workspace", replaced, append(vendored, "go.work"), "go run -mod=readonly " + pkg},
+		{"vendored workspace", replaced, append(vendored, "go.work"), "go get -tool " + pkg + " && go work vendor && go run " + pkg},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			t.Setenv("GOWORK", "")

@@ -1,11 +1,30 @@
 package cli
 
 import (
+	"runtime/debug"
 	"strings"
 	"testing"
 
+	"distsim/internal/self"
 	"distsim/internal/shell"
 )
+
+func TestOnlyADownloadedSimctlIsCalledWithItsVersion(t *testing.T) {
+	for want, modules := range map[string][]debug.Module{
+		"@v1.2.3": {{Path: self.Module, Version: "v1.2.3", Sum: "h1:x"}},
+		"": {
+			{Path: self.Module, Version: "v1.2.4-0.20270101000000-0123456789ab"}, // a checkout
+			{Path: self.Module, Version: "v1.2.3", Sum: "h1:x", Replace: &debug.Module{}},
+			{Path: "example.com/own", Version: "v1.2.3", Sum: "h1:x"},
+		},
+	} {
+		for _, m := range modules {
+			if got := publishedVersion(m); got != want {
+				t.Errorf("%+v: got %q, want %q", m, got, want)
+			}
+		}
+	}
+}
 
 // A command to copy names a program that is still there when it is copied.
 func TestCallAgain(t *testing.T) {

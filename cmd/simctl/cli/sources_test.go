@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"distsim/internal/self"
 	"distsim/internal/testlevel"
 )
 
@@ -51,7 +52,7 @@ func dependentModule(t *testing.T) *invocation {
 	in.write("go.mod", "module example.org/app\n\ngo 1.26\n\nrequire distsim v0.0.0\n\nreplace distsim => example.org/distsim v1.0.0\n")
 	in.env = []string{"GOPROXY=file:///" + strings.TrimPrefix(filepath.ToSlash(proxy.dir), "/"), "GOSUMDB=off", "GOPRIVATE=", "GONOPROXY=",
 		"GOMODCACHE=" + t.TempDir(), "GOFLAGS=-modcacherw"}
-	download := exec.Command("go", "mod", "download", "distsim")
+	download := exec.Command("go", "mod", "download", self.Module)
 	download.Dir, download.Env = in.dir, append(os.Environ(), in.env...)
 	if out, err := download.CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)

@@ -5,6 +5,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"distsim/internal/self"
 )
 
 // design is a small repository in which every arrow is used and none is broken.
@@ -95,7 +97,7 @@ func TestBrokenArrowsAreReported(t *testing.T) {
 		{"distsim/cmd/simctl", yaml + "/parser"},
 		{"distsim/cmd/simctl", "github.com/bluekeyes/go-gitdiff/gitdiff"},
 		{"distsim/sim/extra", "fmt"},
-		{"distsim/extra", "fmt"},
+		{self.Prefix + "extra", "fmt"},
 	}
 	for _, m := range mutants {
 		g := design()

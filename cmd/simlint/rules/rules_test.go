@@ -11,6 +11,7 @@ import (
 	"golang.org/x/tools/go/analysis/checker"
 	"golang.org/x/tools/go/packages"
 
+	"distsim/internal/self"
 	"distsim/internal/testlevel"
 )
 
@@ -23,7 +24,7 @@ func TestFixtures(t *testing.T) {
 	}
 	var fixtures []string
 	for _, dir := range dirs {
-		if name := dir.Name(); name != "unseen" && name != "distsim" {
+		if name := dir.Name(); name != "unseen" && !strings.HasPrefix(self.Prefix, name+"/") {
 			fixtures = append(fixtures, name)
 		}
 	}

@@ -54,18 +54,21 @@ func (k scenario) start(ctx context.Context) error {
 	return k.s.selectPackages(ctx, target)
 }
 
-// Debug is "" for a simctl that cannot be compiled again, such as a zoo build.
+// Debug is "" for a simctl that cannot be compiled again, such as a zoo build or a downloaded one.
 func (k scenario) Debug(file string, record uint64) string {
-	if pkg, ok := strings.CutPrefix(k.s.Env.Invoked, "go run "); ok && shell.Word(pkg) == pkg {
-		pkg, _, _ = strings.Cut(pkg, "@") // Delve takes no version
+	if pkg, ok := strings.CutPrefix(k.s.Env.Invoked, "go run "); ok && shell.Word(pkg) == pkg && !isDownloaded(pkg) {
 		return delve.Scenario(pkg, files.Arg(file), record)
 	}
 	full, err := filepath.Abs(file)
-	if dirs := sources.BuildFolder(); dirs != nil && err == nil {
+	if dirs := sources.BuildFolder(); dirs != nil && err == nil && !isDownloaded(dirs[0]) {
 		return delve.In(dirs[0], delve.Scenario(".", full, record))
 	}
 	return ""
 }
+
+// isDownloaded reports whether a package or a folder has a module's version. Delve takes no version, and cannot
+// write its executable into the module cache.
+func isDownloaded(path string) bool { return strings.Contains(path, "@v") }
 
 // huntTime is how long a suggested hunt takes. It is below the default timeout of go test.
 const huntTime = "5m"

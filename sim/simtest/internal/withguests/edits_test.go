@@ -85,7 +85,7 @@ func TestRecordedStallsNameTheirFunctions(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got := r.Plan.Faults[0].String(); !regexp.MustCompile(`withguests\.\(\*seat\)\.buy\+4 at distsim/\S+/edits_test\.go:\d+`).MatchString(got) {
+	if got := r.Plan.Faults[0].String(); !regexp.MustCompile(`withguests\.\(\*seat\)\.buy\+4 at \S+/withguests/edits_test\.go:\d+`).MatchString(got) {
 		t.Errorf("the recorded fault is %s", got)
 	}
 }
