@@ -18,7 +18,7 @@ const editsEach = 6
 // Plans that people edit never accuse correct code: what is declared to hold does hold in every run
 // inside the fault model.
 func TestSweepEditedPlans(t *testing.T) {
-	for _, s := range All() {
+	for _, s := range withoutLarge(t) {
 		t.Run(s.Name, func(t *testing.T) {
 			if !sweep.On() && !slices.Contains([]string{"raft", "lock-fencing", "twopc-backup"}, s.Name) {
 				t.Skip("takes long: set DISTSIM_SWEEP=1, as .ci/run does")

@@ -10,6 +10,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"runtime"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
@@ -147,16 +148,23 @@ func TestSweepRecordedPlansRepeatTheirRuns(t *testing.T) {
 // What a run records beside the hash must not change it, and neither must
 // writing its drawn faults out as a plan.
 func TestSweepModesAndPlansKeepTheHash(t *testing.T) {
-	for _, s := range testlevel.Cases(t, 5, All()) {
+	for _, s := range testlevel.Cases(t, 5, withoutLarge(t)) {
 		t.Run(s.Name, func(t *testing.T) {
 			keepTheHash(t, s)
 		})
 	}
 }
 
+// withoutLarge leaves three scenarios to the further runs. They are long runs of the code of shard and twopc.
+func withoutLarge(t *testing.T) []*Scenario {
+	return slices.DeleteFunc(All(), func(s *Scenario) bool {
+		return slices.Contains([]string{"single-writer", "shard-scaling", "twopc-batch"}, s.Name) && !testlevel.Further(t)
+	})
+}
+
 // The checks of determinism keep it too. They hash every payload and view, and those repeat.
 func TestSweepChecksKeepTheHash(t *testing.T) {
-	for _, s := range testlevel.Cases(t, testlevel.Size(1, 3), All()) {
+	for _, s := range testlevel.Cases(t, testlevel.Size(1, 3), withoutLarge(t)) {
 		t.Run(s.Name, func(t *testing.T) {
 			plan, checks := faults.Plan{Version: faults.Version, Seed: 7}, Options{Fingerprint: true, FreezeCheck: true}
 			bare := scenariotest.MustRun(t, s, plan, Options{}).Report

@@ -40,6 +40,21 @@ func ReleaseOnly(t testing.TB, why string) {
 	}
 }
 
+// Further reports whether to make further runs of code that the gate already runs, such as another bug or service.
+// The release checks make them, and so does DISTSIM_FURTHER=1 at the gate's size. The test must be listed in .ci/further.txt.
+func Further(t testing.TB) bool {
+	t.Helper()
+	return Pick(t, false, os.Getenv("DISTSIM_FURTHER") != "", true)
+}
+
+// FurtherOnly skips a test that is nothing but a further run, unless those are wanted.
+func FurtherOnly(t testing.TB) {
+	t.Helper()
+	if !Further(t) {
+		t.Skip("a further run of code that the gate runs; see .ci/further.txt")
+	}
+}
+
 // Missing ends a test that lacks a tool. A sweep fails, and plain go test skips it, which the gate does not accept.
 func Missing(t testing.TB, err error) {
 	t.Helper()

@@ -42,19 +42,21 @@ func TestSweepDelve(t *testing.T) {
 
 	output := app.stops(t, "cd store && "+command, "sum.Step", "part", "print m", "print *s.total", "next", "next", "continue")
 	contains(t, output, "(dlv) distsim/sim.Message(example.com/app/store.add) {N: 7}", "(dlv) 7\n", "seed 1: panic violated at ", "1 worlds, timeout false")
-	output = app.stops(t, at(record("handler")), "(*server).Step", "handler", "print m", "print s.requests == 0")
-	contains(t, output, "store.add) {N: 2}", "(dlv) true\n")
 	output = app.stops(t, at(record("Call")), "client", "Call", "next", "print reply")
 	contains(t, output, "sim.Message(int) 42\n(dlv) ", "(dlv) 42\n")
+	contains(t, app.delve(t, at(record("handler")+1)), fmt.Sprintf("begins no step; use %d, the step of n1 that caused it", record("handler")))
+	if !testlevel.Further(t) { // each command links the test again
+		return
+	}
+	output = app.stops(t, at(record("handler")), "(*server).Step", "handler", "print m", "print s.requests == 0")
+	contains(t, output, "store.add) {N: 2}", "(dlv) true\n")
 	output = app.stops(t, at(record("Sleep")-1), "client", "Sleep", "print len(p.mailbox)") // a delivery to the sleeping Proc
 	contains(t, output, "sim.Message(int) 43\n(dlv) 1\n")
 	steps := []string{"boot", "Sync", "timeout", "Recv", "RecvTimeout", "silence", "SyncDir"}
-	for _, name := range testlevel.Pick(t, nil, steps[:2], steps) { // each links the test again
+	for _, name := range testlevel.Pick(t, nil, steps[:2], steps) {
 		output = app.stops(t, at(record(name)), "client", name, "print world.trace.Len")
 		contains(t, output, fmt.Sprintf("(dlv) %d\n", record(name)))
 	}
-
-	contains(t, app.delve(t, at(record("handler")+1)), fmt.Sprintf("begins no step; use %d, the step of n1 that caused it", record("handler")))
 	contains(t, app.delve(t, at(100_000)), "SIM_BREAK=100000: the run ends at record ")
 }
 
@@ -66,6 +68,9 @@ func TestSweepDelveFromSimctl(t *testing.T) {
 	const simctl = "go run -mod=mod distsim/cmd/simctl "
 	explained := app.mustRun(t, simctl+`explain --test "./store.TestStore/it's_(too)_much" -o 'small plan.yaml'`)
 	contains(t, app.stops(t, submatch(t, explained, `debug: +(.*)`), "sum.Step", "part"), "store.add) {N: 7}")
+	if !testlevel.Further(t) { // the rest compiles all of simctl for the debugger
+		return
+	}
 
 	app.mustRun(t, "mkdir -p store/testdata/sim && mv 'small plan.yaml' store/testdata/sim")
 	explained = app.mustRun(t, simctl+"explain 'store/testdata/sim/small plan.yaml'")

@@ -12,6 +12,7 @@ import (
 	"strings"
 	"testing"
 
+	"distsim/internal/testlevel"
 	"distsim/sim/run/causes"
 	"distsim/sim/simtest/sweep"
 )
@@ -102,6 +103,9 @@ func (a tickets) testDelve(t *testing.T, found string) {
 		return replay + " --break " + submatch(t, events, `(?s:.*)\n\S+ +(\d+) +`+event)
 	}
 	contains(t, stops(last("n1 +log"), "log", "print ticket - last", "continue"), "(dlv) 1\n", "[returned] main.next()", "log.Printf(")
+	if !testlevel.Further(t) {
+		return
+	}
 	stops(last("n1 +boot"), "main")
 	stops(last("n1 +deliver .*tcp.Ack"), "accept")
 	contains(t, a.delve(t, replay+" --break 100000"), "the run ends at record ", "exit status 2")

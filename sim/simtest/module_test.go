@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"distsim/internal/shell"
+	"distsim/internal/testlevel"
 	"distsim/sim/simtest/sweep"
 )
 
@@ -127,7 +128,7 @@ func TestSweepPropertyRunFromAnotherModule(t *testing.T) {
 // TestSweepCommandsFromAnotherModule does what docs/tutorial.md says about simctl, with a
 // scenario of one's own too, and about the lint, which has nothing against either file.
 func TestSweepCommandsFromAnotherModule(t *testing.T) {
-	sweep.Only(t)
+	testlevel.FurtherOnly(t)
 	t.Parallel()
 	app := newApp(t)
 	app.writeSimctl(t)
@@ -160,7 +161,7 @@ func TestSweepLintInAWorkspace(t *testing.T) {
 // TestSweepDefinedOnceInAnotherModule follows docs/testing.md with the register as a scenario:
 // its go test is all that simctl needs to run, hunt and replay it, and to break it.
 func TestSweepDefinedOnceInAnotherModule(t *testing.T) {
-	sweep.Only(t)
+	testlevel.FurtherOnly(t)
 	t.Parallel()
 	app := newApp(t)
 	app.write(t, "careful")

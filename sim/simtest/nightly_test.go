@@ -10,7 +10,6 @@ import (
 
 	"distsim/internal/shell"
 	"distsim/internal/testlevel"
-	"distsim/sim/simtest/sweep"
 )
 
 // workflowScript matches the script of a step in docs/ci.md.
@@ -19,7 +18,7 @@ var workflowScript = regexp.MustCompile(`(?m)^ {8}run: \|\n((?: {10}.*\n)+)`)
 // TestSweepNightlyJob runs the scripts of the workflow in docs/ci.md, in a module that was set up
 // as docs/tutorial.md says. Only the hunt's seeds are fewer.
 func TestSweepNightlyJob(t *testing.T) {
-	sweep.Only(t)
+	testlevel.FurtherOnly(t)
 	t.Parallel()
 	steps := workflowScript.FindAllStringSubmatch(pageText(t, "docs/ci.md"), -1)
 	if len(steps) != 3 {

@@ -8,12 +8,11 @@ import (
 	"testing"
 
 	"distsim/internal/testlevel"
-	"distsim/sim/simtest/sweep"
 )
 
 // docs/guests.md hunts these failures, and shows their seeds. Their worlds have audits, named servers and clients that crash.
 func TestSweepServicesOfTheManualAreExplained(t *testing.T) {
-	sweep.Only(t)
+	testlevel.FurtherOnly(t)
 	t.Parallel()
 	app := newApp(t)
 	if err := os.CopyFS(app.dir, os.DirFS("../../testdata/guestservices")); err != nil {
@@ -27,7 +26,7 @@ func TestSweepServicesOfTheManualAreExplained(t *testing.T) {
 		contains(t, found, append(want, "ounterexample (")...)
 	}
 	explains("Payments", 2, "bank logs: charged order", "audit effects(charge) lists")
-	if testlevel.Pick(t, true, true, false) { // the gate finds the others with the manual's commands
+	if testlevel.Pick(t, true, true, false) {
 		return
 	}
 	app.mustRun(t, "sed -i 's/Key: rand.Text()/Key: order/; /crypto.rand/d' payments.go") // as the manual does, or that bug comes first

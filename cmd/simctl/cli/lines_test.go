@@ -9,6 +9,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"distsim/internal/testlevel"
 )
 
 const (
@@ -65,7 +67,7 @@ func TestSweepLinesInASimctlOfOnesOwn(t *testing.T) {
 	}
 	source, err := os.ReadFile(filepath.Join(p.dir, "counter", "counter.go"))
 	p.do(err)
-	for _, c := range []struct {
+	cases := []struct {
 		old, new string
 		code     int
 		want     string
@@ -74,7 +76,11 @@ func TestSweepLinesInASimctlOfOnesOwn(t *testing.T) {
 		{"return 0", "return 1", 2, `(?s)Unusual steps.*--lines: the sources differ from this binary`},
 		{`"counter"`, `"renamed"`, 2, `(?s)Unusual steps.*no scenario "counter".*If the sources differ`},
 		{"return 0", "return missing", 2, `(?s)Unusual steps.*counter.go:28:\d+: undefined: missing`},
-	} {
+	}
+	if !testlevel.Further(t) { // each case links a simctl
+		cases = cases[:1]
+	}
+	for _, c := range cases {
 		p.write("counter/counter.go", strings.Replace(string(source), c.old, c.new, 1))
 		if r := p.tool(own, "explain", "counter", "--seed", "5", "--lines"); r.code != c.code || !regexp.MustCompile(c.want).MatchString(r.stdout) {
 			t.Errorf("with %q: exit %d, want %d and %q\n%s", c.new, r.code, c.code, c.want, r.stdout)

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/sim/simtest/sweep"
+	"distsim/internal/testlevel"
 )
 
 func TestAPassNamesItsUntestedProperties(t *testing.T) {
@@ -76,7 +76,7 @@ func TestHuntShowsMeasures(t *testing.T) {
 // An experiment that simctl comes with is a table and a plot; as JSON each row has its
 // hunt. Quicker ones are among the golden files.
 func TestSweepExperiment(t *testing.T) {
-	sweep.Only(t)
+	testlevel.FurtherOnly(t)
 	in := &invocation{t: t, dir: t.TempDir(), real: true}
 	r := in.run("run", "livelock-spread", "--set", "nodes=2")
 	lines := strings.Split(r.stdout, "\n")

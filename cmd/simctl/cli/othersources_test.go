@@ -160,14 +160,19 @@ func TestSweepAgainstUnusableVersions(t *testing.T) {
 	p.commit("broken", "s.value = m.Value", "s.value = missing")
 	p.commit("noserver", "w.AddServer(func() sim.Node { return &server{} })", "")
 	p.commit("bad", bug...)
-	for other, want := range map[string]string{
+	problems := map[string]string{
 		"renamed":  `--against renamed: .* has no test TestStore, only TestRegister\n`,
 		"broken":   `(?s)--against broken: .* do not compile.*undefined: missing`,
 		"noserver": `--against noserver: that version cannot run the shrunk plan: .*no node n1`,
 		"bad":      `--against bad: that version violates linearizable on this plan too`,
 		"nothing":  `--against nothing: there is no such folder or git revision in .*my repo`,
 		"go.mod":   `--against go.mod: that is a file`,
-	} {
+	}
+	if !testlevel.Further(t) { // each of these links a test
+		delete(problems, "noserver")
+		delete(problems, "bad")
+	}
+	for other, want := range problems {
 		p.expect(explainAgainst(other), 2, explanation, want)
 	}
 	p.expect([]string{"fixed", storePlan, "--against", "good"}, 2, `--against good: the plan does not fail on that version`)
@@ -187,6 +192,7 @@ func TestSweepAgainstFolder(t *testing.T) {
 
 // A change that leaves the bug in is not a fix, and a plan without counts says how to get them.
 func TestSweepFixedGoTest(t *testing.T) {
+	testlevel.FurtherOnly(t)
 	p := newProject(t)
 	p.commit("bad", bug...)
 	seed := []string{"fixed", "--test", storeTest, "--seed", "3", "--against", "bad"}

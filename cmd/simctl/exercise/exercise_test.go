@@ -22,7 +22,7 @@ func TestEcho(t *testing.T) {
 
 // The same for all exercises; their solutions hold for 10,000 seeds.
 func TestSweepExercises(t *testing.T) {
-	sweep.Only(t)
+	testlevel.FurtherOnly(t)
 	from, to := sweep.Seeds(t, 0, 10_000)
 	for _, e := range All() {
 		t.Run(e.Name, func(t *testing.T) { judged(t, e, fmt.Sprintf("%d-%d", from, to)) })

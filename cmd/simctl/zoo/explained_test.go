@@ -131,12 +131,15 @@ func simctl(t *testing.T, out any, path string, args ...string) time.Duration {
 	return cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()
 }
 
-// dozen are the bugs that the gate shrinks and explains. They cover every family of scenarios.
+// dozen are the bugs that the further runs shrink and explain. They cover every family of scenarios.
 var dozen = []int{3, 9, 19, 24, 31, 34, 35, 39, 43, 45, 75, 77}
+
+// inGate are those of them that the gate has.
+var inGate = []int{3, 24, 31, 43}
 
 // The first find of each bug from each base seed is shrunk and explained in 25 lines and those of its cycle, the
 // comparison with a healthy build names the wrong step, and that build passes the shrunk plan. The results repeat
-// exactly, so testdata/explained has those from seed 1, and any change shows in a diff. The gate explains only a dozen.
+// exactly, so testdata/explained has those from seed 1, and any change shows in a diff. The gate explains only a few.
 func TestSweepZooExplained(t *testing.T) {
 	sweep.Only(t)
 	t.Parallel()
@@ -144,6 +147,9 @@ func TestSweepZooExplained(t *testing.T) {
 	few := slices.DeleteFunc(slices.Clone(all), func(p *zoo.Patch) bool { return !slices.Contains(dozen, p.Zoo) })
 	if len(few) != len(dozen) {
 		t.Fatalf("the zoo has only %d of the bugs %v", len(few), dozen)
+	}
+	if !testlevel.Further(t) {
+		few = slices.DeleteFunc(few, func(p *zoo.Patch) bool { return !slices.Contains(inGate, p.Zoo) })
 	}
 	var every []*find
 	for i := range bases(t) {

@@ -16,7 +16,6 @@ import (
 	"distsim/cmd/simctl/internal/files"
 	"distsim/cmd/simctl/zoo"
 	"distsim/internal/testlevel"
-	"distsim/sim/simtest/sweep"
 )
 
 // switchByName replaces package bugswitch. It has no state that changes, so worlds can run in parallel.
@@ -122,9 +121,9 @@ func must[T any](v T, err error) T {
 }
 
 // A failure of the shared executable has the same trace hash in a simctl that is built with only that patch.
-// The gate compares one bug.
+// The further runs compare one bug.
 func TestSweepSwitchedBuildRunsLikeThePatchedOne(t *testing.T) {
-	sweep.Only(t)
+	testlevel.FurtherOnly(t)
 	all := patches(t)
 	for _, p := range testlevel.Pick(t, nil, all[:1], all) {
 		t.Run(p.Name, func(t *testing.T) {

@@ -14,7 +14,6 @@ import (
 
 	"distsim/cmd/simctl/zoo"
 	"distsim/internal/testlevel"
-	"distsim/sim/simtest/sweep"
 )
 
 func must[T any](v T, err error) T {
@@ -62,7 +61,7 @@ func TestHeaderMayNameAFixtureAndABlackBoxHunt(t *testing.T) {
 
 // A second evaluation takes the run from the cache, and prints the same.
 func TestSweepEvaluation(t *testing.T) {
-	sweep.Only(t)
+	testlevel.FurtherOnly(t)
 	o := options{cache: t.TempDir(), sets: "fixtures", bugs: "DuplicatesCount", seeds: 1, jobs: 1, plain: true, lines: true, explain: true}
 	var first, second strings.Builder
 	if err := evaluate(t.Context(), o, &first); err != nil {

@@ -7,6 +7,7 @@
 //	inbox_test.go     the laws of half-open connections, large pools and doubled requests
 //	secrets_test.go   the law that no trace has a secret
 //	struck_test.go    the law that a bug which has struck is reported
+//	gate_test.go      what the gate leaves to the release checks
 //	search_test.go    finds a seed that shows a bug
 //	subject_test.go   what the laws need to know of a service
 //	settings_test.go  the planners and the further faults that each correct service must pass
@@ -17,13 +18,13 @@
 //
 // # What the gate samples
 //
-// The gate samples a few seeds of each correct mode, and of those that are not costly also with one other planner or set of
-// faults. It shrinks one bug of each property, and searches for a bug only if its seed in first-seeds.txt no longer shows
-// it. `sweeps` runs 200 seeds and all of those settings, and shrinks every bug.
+// gate_test.go says which services and bugs the gate has. It samples a few seeds of each
+// correct mode, and tries each other planner or set of faults on one service. It searches for a bug only if its seed in
+// first-seeds.txt no longer shows it. `sweeps` runs the whole corpus with 200 seeds and all settings, and shrinks every bug.
 //
 // A bug that has struck is reported: each bug prints `damage done` when it does lasting damage, and that seed must fail, or
-// its summary must name the limit that the bug declares. struck_test.go describes the marks. The gate samples one seed of
-// each bug, and `sweeps` runs 24.
+// its summary must name the limit that the bug declares. struck_test.go describes the marks. The gate samples one seed, and
+// `sweeps` runs 24.
 //
 // Give a new feature a service in the corpus, with a correct mode and bugs that the variable BUGS switches on. For a test
 // in Go, add it to corpus_test.go. A Compose project needs only a folder in testdata/laws, with a laws.yaml that lists its

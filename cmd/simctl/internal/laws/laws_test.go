@@ -113,17 +113,14 @@ func TestSweepCorrectServicesPass(t *testing.T) {
 	}
 }
 
-// Nor does it with another planner, or with further faults that it tolerates. In the gate each service that is not
-// costly has one setting.
+// Nor does it with another planner, or with further faults that it tolerates.
 func TestSweepCorrectServicesPassEverySetting(t *testing.T) {
 	sweep.Only(t)
-	for i, s := range corpus(t) {
-		all := s.tolerated()
-		one := all[i%len(all):][:1]
-		if s.Costly {
-			one = nil
-		}
-		for _, with := range testlevel.Pick(t, one, one, all) {
+	for _, s := range corpus(t) {
+		for _, with := range s.tolerated() {
+			if with.inGate != s.name && !isRelease(t) {
+				continue
+			}
 			t.Run(s.name+"/"+with.name, func(t *testing.T) {
 				from, to := sweep.Few(t, 2, 20, 2) // the summary of one run does not list what it lacks
 				to = min(to, from+s.seeds(20)-1)
@@ -134,10 +131,12 @@ func TestSweepCorrectServicesPassEverySetting(t *testing.T) {
 }
 
 // Nor does it if its seeds begin alike. The cache of boots changes no run, and a plan replays without it.
-// The gate has the projects that are not costly, and one from an image.
+// The gate has one project from an image, and one without.
 func TestSweepTheCacheOfBootsChangesNoRun(t *testing.T) {
 	all := projects(t)
-	some := slices.DeleteFunc(slices.Clone(all), func(s subject) bool { return s.Costly && s.name != "imaged" })
+	some := slices.DeleteFunc(slices.Clone(all), func(s subject) bool {
+		return s.name != "workload" && s.name != "imaged" && (s.Costly || !testlevel.Further(t))
+	})
 	for _, s := range testlevel.Pick(t, all[:1], some, all) {
 		t.Run(s.name, func(t *testing.T) {
 			checkpoints.Override = &checkpoints.Cache{Dir: t.TempDir(), Limit: checkpoints.DefaultLimit, Strict: true}
@@ -249,8 +248,10 @@ func TestARetiredServerHidesNoOther(t *testing.T) {
 func TestSweepCorrectServicesPassGeneratedPlans(t *testing.T) {
 	sweep.Only(t)
 	all := corpus(t)
-	two := slices.DeleteFunc(slices.Clone(all), func(s subject) bool { return s.name != "replica" && s.name != "workload" })
-	for _, s := range testlevel.Pick(t, two, two, all) {
+	few := slices.DeleteFunc(slices.Clone(all), func(s subject) bool {
+		return !slices.Contains([]string{"replica", "journal", "workload"}, s.name)
+	})
+	for _, s := range testlevel.Pick(t, few, few, all) {
 		t.Run(s.name, func(t *testing.T) {
 			from, to := sweep.Few(t, 3, s.seeds(30), 3)
 			setFlag(t, "rapid.seed", from)
@@ -329,19 +330,13 @@ func TestFaultsCoverLateWorkWithoutAnAudit(t *testing.T) {
 }
 
 // Each bug is found, and marks its damage. Its counterexample is true, and has no secret. Its plan replays, shrinks to the same cause, and passes without the bug.
-// The gate shrinks one bug of each property, and one of a Compose project.
 func TestSweepBugsAreFound(t *testing.T) {
-	release, shrunk := testlevel.Pick(t, false, false, true), map[string]bool{}
 	for _, s := range testlevel.Cases(t, 1, corpus(t)) {
 		for _, b := range s.bugs(t) {
 			if b.Cause == "" {
 				continue
 			}
 			t.Run(s.name+"/"+b.Name, func(t *testing.T) {
-				kind, _, _ := strings.Cut(b.Cause, ":")
-				if s.audience == advice.Compose {
-					kind = "a project"
-				}
 				buggy := s.open(t, b.Name)
 				marked := false
 				for _, failed := range s.failures(t, buggy, b) {
@@ -349,8 +344,7 @@ func TestSweepBugsAreFound(t *testing.T) {
 					tellsTheTruth(t, replay)
 					s.keepsSecrets(t, replay)
 					marked = marked || len(b.marks(t, replay)) > 0
-					if release || !shrunk[kind] {
-						shrunk[kind] = true
+					if s.isThorough(t, b) {
 						shrinks(t, buggy, s.open(t), failed, b.Cause)
 					}
 				}
@@ -399,7 +393,7 @@ func TestSweepTheLastResetIsTold(t *testing.T) {
 // A known cause hides no other bug. The gate knows only those that every seed has, and does not shrink.
 func TestSweepNoBugHidesAnother(t *testing.T) {
 	sweep.Only(t)
-	release := testlevel.Pick(t, false, false, true)
+	release := isRelease(t)
 	for _, s := range corpus(t) {
 		for _, known := range s.Bugs {
 			for _, b := range s.bugs(t) {
@@ -551,7 +545,7 @@ func TestSweepARunGoesOnToATimerOfAServerThatPolls(t *testing.T) {
 	if got := causesOf(mustRun(t, s.open(t), withoutFaults())); len(got) > 0 {
 		t.Errorf("a charge after 30 minutes fails with %q", got)
 	}
-	if testlevel.Pick(t, false, false, true) {
+	if isRelease(t) {
 		s := inGo("busy", orders("18m", "100ms", "59m"))
 		if got := causesOf(mustRun(t, s.open(t), withoutFaults())); len(got) > 0 {
 			t.Errorf("a timer that is too far to reach hides a charge after 18 minutes: %q", got)

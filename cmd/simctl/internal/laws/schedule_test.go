@@ -34,12 +34,12 @@ func TestSweepASequenceStaysInsideTheModel(t *testing.T) {
 		restarted int
 	}{
 		{standard, 3},
-		{setting{"protected", func(c simtest.Config) simtest.Config { return c.Protect(sim.Server(1)) }}, 2},
-		{setting{"one down", func(c simtest.Config) simtest.Config {
+		{setting{name: "protected", apply: func(c simtest.Config) simtest.Config { return c.Protect(sim.Server(1)) }}, 2},
+		{setting{name: "one down", apply: func(c simtest.Config) simtest.Config {
 			c.Faults.MaxDown = 1
 			return c
 		}}, 3},
-		{setting{"only crashes", func(c simtest.Config) simtest.Config {
+		{setting{name: "only crashes", apply: func(c simtest.Config) simtest.Config {
 			c.Faults.Kinds = []faults.Kind{"crash"}
 			return c
 		}}, 3},
@@ -80,7 +80,7 @@ func crashed(plan faults.Plan) (nodes []sim.NodeID) {
 // A run names its recipe. A PASS names those that the test allows and no seed has reached.
 func TestASummaryNamesTheRecipes(t *testing.T) {
 	s := inGo("tickets", tickets)
-	test := s.openWith(t, setting{"no pauses", func(c simtest.Config) simtest.Config { return c.Without("pause") }})
+	test := s.openWith(t, setting{name: "no pauses", apply: func(c simtest.Config) simtest.Config { return c.Without("pause") }})
 	for seed, want := range map[int]string{3: "resets", 7: "random patterns"} {
 		if got := hunted(t, test, seed, seed).Test.Summary[0]; got != "recipe      "+want {
 			t.Errorf("the summary of seed %d begins with %q, want the recipe %q", seed, got, want)

@@ -10,7 +10,6 @@ import (
 	"testing"
 
 	"distsim/internal/hunt"
-	"distsim/internal/testlevel"
 	"distsim/sim/run"
 )
 
@@ -21,7 +20,7 @@ const firstSeeds = "../../../../testdata/laws/first-seeds.txt"
 // early and fails, a search would succeed too. If not, as with another version of a server, the search decides.
 func (s *subject) failures(t *testing.T, test hunt.Test, b bug) []*run.Result {
 	t.Helper()
-	if testlevel.Pick(t, false, false, true) {
+	if isRelease(t) {
 		return find(t, test, b, max(s.seeds(5), 1))
 	}
 	_, name, _ := strings.Cut(t.Name(), "/")

@@ -11,30 +11,31 @@ import (
 
 // A setting changes the planner of a test, or adds faults. Every service gets it, unless it is listed as intolerant.
 type setting struct {
-	name  string
-	apply func(simtest.Config) simtest.Config
+	name   string
+	inGate string // the one service that has it in the gate
+	apply  func(simtest.Config) simtest.Config
 }
 
-var standard = setting{"standard", func(c simtest.Config) simtest.Config { return c }}
+var standard = setting{"standard", "", func(c simtest.Config) simtest.Config { return c }}
 
 var settings = []setting{
-	{"timed", func(c simtest.Config) simtest.Config {
+	{"timed", "workload", func(c simtest.Config) simtest.Config {
 		c.Faults.Scenes, c.Faults.Patterns = false, false
 		return c
 	}},
-	{"scenes", func(c simtest.Config) simtest.Config {
+	{"scenes", "orders", func(c simtest.Config) simtest.Config {
 		c.Faults.Patterns = false
 		return c
 	}},
-	{"patterns", func(c simtest.Config) simtest.Config {
+	{"patterns", "jobs", func(c simtest.Config) simtest.Config {
 		c.Faults.OnlyPatterns = true
 		return c
 	}},
-	{"client-crashes", simtest.Config.WithClientCrashes},
-	{"dropped-connections", simtest.Config.WithDroppedConnections},
-	{"clocks", func(c simtest.Config) simtest.Config { return c.WithClockSkew(10_000, 5*time.Second) }},
-	{"disk-errors", withDiskErrors},
-	{"posix", func(c simtest.Config) simtest.Config {
+	{"client-crashes", "replica", simtest.Config.WithClientCrashes},
+	{"dropped-connections", "journal", simtest.Config.WithDroppedConnections},
+	{"clocks", "queued", func(c simtest.Config) simtest.Config { return c.WithClockSkew(10_000, 5*time.Second) }},
+	{"disk-errors", "pastes", withDiskErrors},
+	{"posix", "tiers", func(c simtest.Config) simtest.Config {
 		c.FileSystem = "posix"
 		return c
 	}},

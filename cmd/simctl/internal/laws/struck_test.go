@@ -10,7 +10,6 @@ import (
 	"testing"
 
 	"distsim/internal/hunt"
-	"distsim/internal/testlevel"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
@@ -21,12 +20,12 @@ import (
 // A bug that has struck is reported. Each bug of the corpus marks, unseen by the checks, the moment at which it does
 // lasting damage. That very seed must fail, or its summary must name the limit that hid it.
 //
-// The gate samples one seed of each bug. TestSweepBugsAreFound requires each bug to show its mark.
+// The gate samples one seed of the thorough bugs, and of those that no seed finds. TestSweepBugsAreFound requires each bug to show its mark.
 func TestSweepABugThatHasStruckIsReported(t *testing.T) {
 	sweep.Only(t)
 	for _, s := range corpus(t) {
 		for _, b := range s.bugs(t) {
-			if b.Exempt != "" {
+			if b.Exempt != "" || b.Cause != "" && !s.isThorough(t, b) {
 				continue
 			}
 			t.Run(s.name+"/"+b.Name, func(t *testing.T) {
@@ -39,7 +38,7 @@ func TestSweepABugThatHasStruckIsReported(t *testing.T) {
 						marked = true
 					}
 				}
-				if !marked && testlevel.Pick(t, false, false, true) {
+				if !marked && isRelease(t) {
 					t.Error("no seed has the mark of the bug's damage")
 				}
 			})

@@ -36,7 +36,6 @@ type bug struct {
 
 	Site   string // bugs of one site exclude each other; "": a site of its own
 	From   int    // the first seed of the search for it, if the first rounds of the schedule miss it
-	Costly bool   // only a release check has it
 	Always bool   // it shows without faults
 	Fatal  bool   // it ends the run, or the work that other bugs need
 
@@ -52,15 +51,12 @@ func (b bug) goesWith(other bug) bool {
 	return b.Name != other.Name && !b.Fatal && (b.Site == "" || b.Site != other.Site)
 }
 
-func corpus(t *testing.T) []subject {
+func wholeCorpus(t *testing.T) []subject {
 	return slices.Concat(fromGo(), durable(), ofTheManual(), projects(t), ordinary(t), protocols())
 }
 
-// bugs are those that the level of the tests has.
-func (s *subject) bugs(t *testing.T) []bug {
-	cheap := slices.DeleteFunc(slices.Clone(s.Bugs), func(b bug) bool { return b.Costly })
-	return testlevel.Pick(t, cheap[:min(len(cheap), 1)], cheap, s.Bugs)
-}
+// bugs has only the first one in plain go test.
+func (s *subject) bugs(t *testing.T) []bug { return testlevel.Cases(t, 1, s.Bugs) }
 
 func (s *subject) config(t *testing.T, bugs ...string) (simtest.Config, func(*sim.World)) {
 	t.Helper()

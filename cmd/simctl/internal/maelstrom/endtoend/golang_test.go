@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"distsim/cmd/simctl/internal/maelstrom"
+	"distsim/internal/testlevel"
 	"distsim/scenarios"
 	"distsim/sim/simtest/sweep"
 )
@@ -127,7 +128,7 @@ func TestGoMistakeIsFound(t *testing.T) {
 }
 
 func TestSweepGoSolutions(t *testing.T) {
-	sweep.Only(t)
+	testlevel.FurtherOnly(t)
 	needs(t)
 	for _, challenge := range slices.Sorted(maps.Keys(goSolutions)) {
 		t.Run(challenge, func(t *testing.T) {
@@ -147,7 +148,12 @@ func TestSweepGoRepeats(t *testing.T) {
 func TestSweepGoMistakesAreFound(t *testing.T) {
 	sweep.Only(t)
 	needs(t)
+	found := map[string]bool{}
 	for _, m := range goMistakes {
+		if found[m.property] && !testlevel.Further(t) {
+			continue
+		}
+		found[m.property] = true
 		t.Run(m.challenge+"/"+m.name, func(t *testing.T) {
 			t.Parallel()
 			want := []string{"violates " + m.property}

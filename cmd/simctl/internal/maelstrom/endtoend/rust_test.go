@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"distsim/internal/testlevel"
 	"distsim/sim/simtest/sweep"
 )
 
@@ -113,6 +114,9 @@ func TestSweepRust(t *testing.T) {
 		{"counter", "sum-gossip", "wrong total"},
 		{"counter", "gossip-on-change", "wrong total"},
 	} {
+		if c.name != "echo" && !testlevel.Further(t) {
+			continue
+		}
 		t.Run("mistakes/"+c.mistake, func(t *testing.T) {
 			rust(c.name, "--mistake", c.mistake).fails(t, explainsAll(t), c.want)
 		})

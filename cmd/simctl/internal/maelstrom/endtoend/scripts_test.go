@@ -25,6 +25,9 @@ var scripts = []struct {
 
 func TestSweepScriptsPass(t *testing.T) {
 	for _, s := range scripts {
+		if s.challenge == "4" && !testlevel.Further(t) {
+			continue
+		}
 		t.Run(path.Base(s.bin), func(t *testing.T) {
 			if needs(t, s.interpreter); !sweep.On() {
 				s.flags = "--node-count 2 --time-limit 1"
@@ -63,7 +66,11 @@ func TestSweepMistakesInScriptsAreFound(t *testing.T) {
 	t.Setenv("PYTHONUNBUFFERED", "")
 	for _, s := range scripts {
 		some := s.mistakes[:]
-		if s.challenge == "4" { // one mistake of each language shows that the checker sees a wrong total
+		switch {
+		case s.challenge == "1": // these mistakes are particular to a language
+		case !testlevel.Further(t):
+			some = nil
+		case s.challenge == "4":
 			some = some[:1]
 		}
 		for _, mistake := range testlevel.Pick(t, nil, some, s.mistakes[:]) {
