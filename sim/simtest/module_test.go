@@ -60,6 +60,7 @@ func TestSweepSimctlStartsInEachSetup(t *testing.T) {
 		"vendor":             "go mod vendor",
 		"workspace":          "go work init .",
 		"vendored workspace": "go work init . && go work vendor",
+		"vendored member":    "rm go.mod go.sum && go mod init example.com/app && go work init . " + shell.Quote(repository(t)) + " && go work vendor",
 	} {
 		t.Run(name, func(t *testing.T) {
 			app := newApp(t)

@@ -19,13 +19,13 @@ func simctlCommand(module, root, workspace string) string {
 	plain := "go run " + pkg
 	uses := usageOf(module, root)
 	switch {
-	case workspace != "" && isVendoredWithout(workspace, pkg):
+	case workspace != "" && vendorLacksSimctl(workspace, module):
 		return "go get -tool " + pkg + " && go work vendor && " + plain
 	case workspace != "" || root == "" || uses.complete: // a workspace needs no -mod=mod, and forbids it
 		return plain
 	case uses.published != "":
 		return plain + "@" + uses.published
-	case isVendoredWithout(root, pkg): // after -mod=mod the folder would no longer match go.mod
+	case vendorLacksSimctl(root, module): // after -mod=mod the folder would no longer match go.mod
 		return "go get -tool " + pkg + " && go mod vendor && " + plain
 	}
 	return "go run -mod=mod " + pkg
@@ -62,9 +62,10 @@ func usageOf(module, root string) (u usage) {
 	return u
 }
 
-func isVendoredWithout(root, pkg string) bool {
-	vendor := filepath.Join(root, "vendor")
-	return exists(filepath.Join(vendor, "modules.txt")) && !exists(filepath.Join(vendor, pkg, "main.go"))
+// vendorLacksSimctl reports whether distsim is vendored without its command. A member of a workspace is never vendored.
+func vendorLacksSimctl(root, module string) bool {
+	dir := filepath.Join(root, "vendor", module)
+	return exists(filepath.Join(dir, "sim", "simtest")) && !exists(filepath.Join(dir, "cmd", "simctl", "main.go"))
 }
 
 // workspaceOf is the folder of the go.work that the go command uses in a directory, or "".

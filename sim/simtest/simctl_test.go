@@ -13,7 +13,7 @@ func TestSimctlCommandFitsTheModule(t *testing.T) {
 		required = "module example.com/app\nrequire (\n\t" + module + " v1.2.3 // indirect\n)\n"
 		replaced = required + "replace " + module + " => ../kit\n"
 	)
-	vendored := []string{"vendor/modules.txt"}
+	vendored := []string{"vendor/" + module + "/sim/simtest/doc.go"}
 	for _, c := range []struct {
 		name, goMod string
 		files       []string
@@ -30,6 +30,7 @@ func TestSimctlCommandFitsTheModule(t *testing.T) {
 		{"vendored", replaced, vendored, "go get -tool " + pkg + " && go mod vendor && go run " + pkg},
 		{"a vendored tool", replaced + "tool " + pkg + "\n", append(vendored, "vendor/"+pkg+"/main.go"), "go run " + pkg},
 		{"workspace", replaced, []string{"go.work"}, "go run " + pkg},
+		{"member of a vendored workspace", replaced, []string{"go.work", "vendor/modules.txt"}, "go run " + pkg},
 		{"vendored workspace", replaced, append(vendored, "go.work"), "go get -tool " + pkg + " && go work vendor && go run " + pkg},
 	} {
 		t.Run(c.name, func(t *testing.T) {

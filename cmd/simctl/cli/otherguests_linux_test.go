@@ -7,8 +7,6 @@ import (
 	"path/filepath"
 	"regexp"
 	"testing"
-
-	"distsim/internal/testlevel"
 )
 
 // guestScenario names its guest relative to the working directory, which is not the folder of its own package.
@@ -29,7 +27,6 @@ func main() { const code = %s; os.WriteFile("result", make([]byte, 1+code), 0o66
 
 // The versions differ only in the guest, which the other simctl has to compile from its own sources.
 func TestSweepScenarioWithGuestsAgainstOtherSources(t *testing.T) {
-	testlevel.FurtherOnly(t)
 	p := newProject(t)
 	p.do(os.Mkdir(filepath.Join(p.dir, "simctl"), 0o777))
 	p.do(os.Mkdir(filepath.Join(p.dir, "worker"), 0o777))

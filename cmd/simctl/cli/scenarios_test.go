@@ -25,7 +25,7 @@ func TestSweepOwnScenarios(t *testing.T) {
 }
 
 // Each is deterministic down to views and payloads, and a hunt finds the same with any
-// number of workers. TestSweepChecksKeepTheHash in scenarios checks the views and payloads of all in the gate.
+// number of workers. TestSweepChecksKeepTheHash in scenarios checks the views and payloads of all but the three longest in the gate.
 func TestSweepOwnScenariosAreDeterministic(t *testing.T) {
 	testlevel.Costly(t)
 	seeds := testlevel.Pick(t, "1-2", "1-2", "1-4")

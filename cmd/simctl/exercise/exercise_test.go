@@ -3,6 +3,7 @@ package exercise
 import (
 	"fmt"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"testing"
 
@@ -26,6 +27,18 @@ func TestSweepExercises(t *testing.T) {
 	from, to := sweep.Seeds(t, 0, 10_000)
 	for _, e := range All() {
 		t.Run(e.Name, func(t *testing.T) { judged(t, e, fmt.Sprintf("%d-%d", from, to)) })
+	}
+}
+
+// The gate runs only one exercise, so this keeps the code of the others up to date.
+func TestEveryExerciseCompiles(t *testing.T) {
+	testlevel.Costly(t)
+	for _, e := range All() {
+		skeletonAndSolution := variants(t, e)[:2]
+		cmd := exec.Command("go", "build", "-overlay", overlayOf(t, skeletonAndSolution), "./built/v0", "./built/v1")
+		if out, err := cmd.CombinedOutput(); err != nil {
+			t.Errorf("%s does not compile: %v\n%s", e.Name, err, out)
+		}
 	}
 }
 

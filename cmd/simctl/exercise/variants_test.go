@@ -84,8 +84,8 @@ func mistake(t *testing.T, file string, solution map[string]string) variant {
 	return v
 }
 
-// build compiles all variants into one test binary, as packages of this module that are only in an overlay.
-func build(t *testing.T, e Exercise, all []variant) string {
+// overlayOf writes an overlay that has the variants as the packages built/v0 and so on, and their test as built.
+func overlayOf(t *testing.T, all []variant) string {
 	t.Helper()
 	dir := t.TempDir()
 	here, err := os.Getwd()
@@ -117,8 +117,14 @@ func build(t *testing.T, e Exercise, all []variant) string {
 	if err := os.WriteFile(filepath.Join(dir, "overlay.json"), overlay, 0o666); err != nil {
 		t.Fatal(err)
 	}
-	binary := filepath.Join(dir, e.Name+".test.exe")
-	cmd := exec.Command("go", "test", "-c", "-vet=off", "-ldflags=-w", "-overlay", filepath.Join(dir, "overlay.json"), "-o", binary, "./built")
+	return filepath.Join(dir, "overlay.json")
+}
+
+// build compiles all variants into one test binary.
+func build(t *testing.T, e Exercise, all []variant) string {
+	t.Helper()
+	binary := filepath.Join(t.TempDir(), e.Name+".test.exe")
+	cmd := exec.Command("go", "test", "-c", "-vet=off", "-ldflags=-w", "-overlay", overlayOf(t, all), "-o", binary, "./built")
 	if out, err := cmd.CombinedOutput(); err != nil {
 		t.Fatalf("%s does not compile: %v\n%s", e.Name, err, out)
 	}

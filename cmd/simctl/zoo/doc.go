@@ -41,6 +41,6 @@
 //
 // go test ./... applies every patch. If your change of the sources breaks one, check that it is still the same bug, and
 // make the patch again. The gate compiles all patches into one executable with a switch, so they must keep to what can be switched
-// (see testdata/heldout/README.md). It hunts each bug and replays its shrunk plan, explains a dozen, and compares the result with golden files. The
+// (see testdata/heldout/README.md). It hunts each bug and replays its shrunk plan, explains four, and compares the result with golden files. The
 // limits on black-box medians in cmd/simctl/zoo/blackbox_test.go are a release check.
 package zoo

@@ -11,6 +11,7 @@ import (
 
 // A law that ranges over the corpus runs in the gate on each kind of subject: Go guests, a native server and a Compose
 // project. An image and a protocol with observed state must pass too, and their bugs must be found.
+// Only Go guests have the bugs that the two laws of known causes need.
 // These lists say what the further runs add to that.
 
 // further has services, and bugs as SERVICE/BUG. They reach no code of distsim, or next to none, that the gate's other
@@ -28,6 +29,7 @@ var further = []string{
 var thorough = []string{
 	"orders/new-key", "jobs/idles-out", "replica/keeps-quitting", "mutex/keeps-lock", "probed/stops-polling", "leases/no-fence",
 	"tickets/saves-start", "twophase/aborts-alone", "journal/no-sync", "tiers/quits", "observed-raft/lost-vote",
+	"pricing/loses-count", "chain/acks-alone", "orders/panics",
 }
 
 func isRelease(t *testing.T) bool { return testlevel.Pick(t, false, false, true) }

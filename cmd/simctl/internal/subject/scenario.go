@@ -16,6 +16,7 @@ import (
 	"distsim/cmd/simctl/internal/sources"
 	"distsim/faults"
 	"distsim/internal/delve"
+	"distsim/internal/lazyregexp"
 	"distsim/internal/shell"
 	"distsim/scenarios"
 )
@@ -68,7 +69,9 @@ func (k scenario) Debug(file string, record uint64) string {
 
 // isDownloaded reports whether a package or a folder has a module's version. Delve takes no version, and cannot
 // write its executable into the module cache.
-func isDownloaded(path string) bool { return strings.Contains(path, "@v") }
+func isDownloaded(path string) bool { return moduleVersion.MatchString(path) }
+
+var moduleVersion = lazyregexp.New(`@v\d+\.\d+\.\d+`)
 
 // huntTime is how long a suggested hunt takes. It is below the default timeout of go test.
 const huntTime = "5m"

@@ -16,4 +16,7 @@ func TestDebugOfAScenarioNamesAPackageThatDelveCanBuild(t *testing.T) {
 	if got := debug("go run example.com/app/simctl@v1.2.3"); strings.Contains(got, "example.com") {
 		t.Errorf("got %q, but Delve cannot build a version", got)
 	}
+	if isDownloaded("/home/ann@vendor.com/app") || !isDownloaded("/go/pkg/mod/example.com/app@v1.2.3/simctl") {
+		t.Error("a checkout and the module cache are mixed up")
+	}
 }
