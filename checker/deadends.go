@@ -19,6 +19,7 @@ type deadEnds struct {
 	hashed  bool // the states have a hash
 	seed    maphash.Seed
 	byKey   map[uint64][]deadEnd
+	block   []int32 // memory for windows
 	count   int
 	numbers int   // in all windows
 	cleaned int32 // how far the search was when old entries were last dropped
@@ -39,6 +40,16 @@ func (d *descent) deadEndKey(state int32, window []int32) (key uint64) {
 		key = key*1099511628211 ^ uint64(i)
 	}
 	return key
+}
+
+// store copies a window. Many share one block, which spares an allocation for each.
+func (e *deadEnds) store(window []int32) []int32 {
+	const largest = 1024
+	if cap(e.block)-len(e.block) < len(window) {
+		e.block = make([]int32, 0, max(len(window), min(2*cap(e.block), largest)))
+	}
+	e.block = append(e.block, window...)
+	return e.block[len(e.block)-len(window):]
 }
 
 // advance drops the entries that the search has left far behind, so that a long history does not
@@ -73,7 +84,7 @@ func (d *descent) markDead(state int32) {
 	}
 	window, _ := d.candidates()
 	key := d.deadEndKey(state, window)
-	e.byKey[key] = append(e.byKey[key], deadEnd{d.slots.get(state), slices.Clone(window), d.lastUse(), d.lastUse().signature()})
+	e.byKey[key] = append(e.byKey[key], deadEnd{d.slots.get(state), e.store(window), d.lastUse(), d.lastUse().signature()})
 	e.count, e.numbers = e.count+1, e.numbers+len(window)
 }
 
