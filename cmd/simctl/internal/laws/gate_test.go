@@ -49,7 +49,7 @@ func corpus(t *testing.T) []subject {
 
 // isThorough reports whether the level of the tests checks all laws on a bug.
 func (s *subject) isThorough(t *testing.T, b bug) bool {
-	return testlevel.Further(t) || slices.Contains(thorough, s.name+"/"+b.Name)
+	return isRelease(t) || slices.Contains(thorough, s.name+"/"+b.Name)
 }
 
 // A misspelled name would silently take a law out of the gate.

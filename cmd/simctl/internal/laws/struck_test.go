@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"distsim/internal/hunt"
+	"distsim/internal/testlevel"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
@@ -25,7 +26,7 @@ func TestSweepABugThatHasStruckIsReported(t *testing.T) {
 	sweep.Only(t)
 	for _, s := range corpus(t) {
 		for _, b := range s.bugs(t) {
-			if b.Exempt != "" || b.Cause != "" && !s.isThorough(t, b) {
+			if b.Exempt != "" || b.Cause != "" && !s.isThorough(t, b) && !testlevel.Further(t) {
 				continue
 			}
 			t.Run(s.name+"/"+b.Name, func(t *testing.T) {
