@@ -41,7 +41,8 @@ func (s completeSpec) completed(view []history.Op, order []int) []int {
 		waiting = slices.DeleteFunc(waiting, func(i int) bool {
 			o := &view[i]
 			right := slots.step(after, state, o.Input, o.Output, true)
-			if right = right && o.Invoked <= earliest && slots.equal(state, after); right {
+			right = right && o.Invoked <= earliest && slots.equal(state, after)
+			if right {
 				whole = append(whole, i)
 			} else {
 				earliest = min(earliest, o.Returned)
