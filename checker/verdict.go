@@ -85,7 +85,15 @@ type Dependency struct {
 	// what it read), process (one client ran both) or realtime (it completed before the other began).
 	Kind string `json:"kind"`
 	Key  string `json:"key,omitempty"` // of ww, wr and rw
-	Text string `json:"text"`          // one sentence: "c2#1 read x before c5#3 appended 7"
+	Text string `json:"text"`          // one sentence: "c2#1 read x and missed the 7 that c5#3 appended"
+
+	// Inferred says that no read shows this order. Text gives the reason for it.
+	Inferred bool `json:"inferred,omitempty"`
+
+	// Missing is a sentence if the other's append is in no read, although a read began after its commit, or has another of
+	// its appends. Lost says that a read has a later append to the same key, so that it is not merely stale.
+	Missing string `json:"missing,omitempty"`
+	Lost    bool   `json:"lost,omitempty"`
 }
 
 // WithRetry returns r with the function that Retry calls if r is undecided. It is for checkers in other packages.

@@ -35,7 +35,7 @@ func TestTransactionsInAllFormats(t *testing.T) {
 {"process":1,"type":"invoke","value":[["r",1]]}
 {"process":1,"type":"ok","value":[["r",1.0,[]]]}`,
 	} {
-		checkReadings(t, []reading{{name, text, Options{}, "list-append violated: G-single-realtime: c1#1 read 1 before c0#1 appended 2"}})
+		checkReadings(t, []reading{{name, text, Options{}, "list-append violated: G-single-realtime: c0#1 committed its append of 2 to 1, but c1#1 later read 1=nil"}})
 	}
 }
 

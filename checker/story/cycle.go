@@ -46,7 +46,11 @@ func (c Cycle) Lines() []string {
 	for _, e := range shown {
 		width = max(width, len(e.Kind))
 	}
-	lines := []string{"Each transaction must come before the next:"}
+	var lines []string
+	if e := c.missing(); e != nil {
+		lines = append(lines, printable(e.Missing+"."))
+	}
+	lines = append(lines, "Each transaction must come before the next:")
 	for _, e := range shown {
 		lines = append(lines, printable(fmt.Sprintf("  %s → %s  %-*s  %s", e.From, e.To, width, e.Kind, e.Text)))
 	}
@@ -54,6 +58,14 @@ func (c Cycle) Lines() []string {
 		lines = append(lines, fmt.Sprintf("  … and %d more, back to %s", more, c[0].From))
 	}
 	return lines
+}
+
+// missing is the edge to an append that a later read lacks, or nil.
+func (c Cycle) missing() *Edge {
+	if i := slices.IndexFunc(c, func(e Edge) bool { return e.Missing != "" }); i >= 0 {
+		return &c[i]
+	}
+	return nil
 }
 
 // is reports whether the cycle has exactly these kinds of edges, in this order, from any start.

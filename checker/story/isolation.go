@@ -75,10 +75,17 @@ func (c Cycle) headline(name string) string {
 		ids = append(ids, e.From)
 	}
 	miss := c[max(0, slices.IndexFunc(c, func(e Edge) bool { return e.Kind == "rw" }))]
+	if lost := c.missing(); lost != nil {
+		miss = *lost
+	}
 	form := c.headlineForm(name)
 	text := strings.NewReplacer("%a", enumerate(ids), "%r", miss.From, "%w", miss.To).Replace(form)
 	if len(ids) == len(c) && utf8.RuneCountInString(text) <= longestHeadline {
 		return text
+	}
+	if c.missing() != nil {
+		text, _, _ = strings.Cut(text, ")")
+		return text + ")"
 	}
 	return strings.NewReplacer("%a", fmt.Sprint(len(c), " transactions"), "%r", "a transaction", "%w", "another").Replace(form)
 }
@@ -91,6 +98,12 @@ func (c Cycle) headlineForm(name string) string {
 	switch {
 	case cycles[base].shape == "":
 		return "no order explains %a"
+	case c.missing() != nil && c.missing().Lost:
+		return "lost write (" + name + "): no read has %w's append"
+	case c.missing() != nil && name == "G0":
+		return "partial commit (G0): no read has a part of %w"
+	case c.missing() != nil:
+		return "lost write or stale read (" + name + ") of %w"
 	case c.is("rw", "rw") && !oneKey:
 		return "write skew (" + name + "): %a miss each other's write"
 	case c.is("rw", "wr") && !oneKey:

@@ -3,7 +3,7 @@
 //
 //	report, err := txn.Check(h, txn.Options{})
 //	result := report.Result(txn.Serializable)
-//	// violated: G2-item: c2#1 read x before c1#1 appended 1; c1#1 read y before c2#1 appended 2
+//	// violated: G2-item: c2#1 read x and missed the 1 that c1#1 appended; c1#1 read y and missed the 2 that c2#1 appended
 //
 // The operations of a history are ops.Txn, answered by ops.TxnResult. No value may be written to a key
 // twice, so that every read names its writer. A transaction of unknown outcome counts as committed if a

@@ -95,30 +95,31 @@ var examples = []struct {
 	{parse("append x 1, append y 1, r y [2 1]", "append x 2, append y 2, r x [1 2]"),
 		"G0: c2#1 appended 2 to y before c1#1 appended 1; c1#1 appended 1 to x before c2#1 appended 2"},
 	{parse("w x 1, r y 1", "w y 1, r x 1"), "G1c: c2#1 wrote 1 to y, and c1#1 read it; c1#1 wrote 1 to x, and c2#1 read it"},
-	{parse("append x 1, append y 1", "r x [], r y [1]"), "G-single: c2#1 read x before c1#1 appended 1; c1#1 appended 1 to y, and c2#1 read it"},
+	{parse("append x 1, append y 1", "r x [], r y [1]"), "G-single: c2#1 read x and missed the 1 that c1#1 appended; c1#1 appended 1 to y, and c2#1 read it"},
 	{parse("w x 1", "w y 1", "r x 1, r y", "r x, r y 1"),
-		"G-nonadjacent: c4#1 read x=nil before c1#1 wrote 1; c1#1 wrote 1 to x, and c3#1 read it; c3#1 read y=nil before c2#1 wrote 1; c2#1 wrote 1 to y, and c4#1 read it"},
-	{parse("r y [], append x 1", "r x [], append y 2"), "G2-item: c2#1 read x before c1#1 appended 1; c1#1 read y before c2#1 appended 2"},
+		"G-nonadjacent: c4#1 read x=nil and missed the 1 that c1#1 wrote; c1#1 wrote 1 to x, and c3#1 read it; c3#1 read y=nil and missed the 1 that c2#1 wrote; c2#1 wrote 1 to y, and c4#1 read it"},
+	{parse("r y [], append x 1", "r x [], append y 2"), "G2-item: c2#1 read x and missed the 1 that c1#1 appended; c1#1 read y and missed the 2 that c2#1 appended"},
 
 	{parse("append x 1, r x [2 1]", "next: append x 2"), "G0-process: c1#2 appended 2 to x before c1#1 appended 1; c1#1 came before c1#2 in the same session"},
 	{parse("r x 1", "next: w x 1"), "G1c-process: c1#2 wrote 1 to x, and c1#1 read it; c1#1 came before c1#2 in the same session"},
-	{parse("w x 1", "next: r y", "next: r x"), "G-single-process: c1#3 read x=nil before c1#1 wrote 1; c1#1 came before c1#3 in the same session"},
-	{during(parse("w x 1", "next: r y", "w y 1", "r y 1, r x"), 2, 3), "G-nonadjacent-process: c4#1 read x=nil before c1#1 wrote 1; c1#1 came before c1#2 in the same session; " +
-		"c1#2 read y=nil before c3#1 wrote 1; c3#1 wrote 1 to y, and c4#1 read it"},
+	{parse("w x 1", "next: r y", "next: r x"), "G-single-process: c1#3 read x=nil and missed the 1 that c1#1 wrote; c1#1 came before c1#3 in the same session"},
+	{during(parse("w x 1", "next: r y", "w y 1", "r y 1, r x"), 2, 3), "G-nonadjacent-process: c4#1 read x=nil and missed the 1 that c1#1 wrote; c1#1 came before c1#2 in the same session; " +
+		"c1#2 read y=nil and missed the 1 that c3#1 wrote; c3#1 wrote 1 to y, and c4#1 read it"},
 	{during(parse("w x 1", "next: r y", "r x, w y 1"), 2),
-		"G2-item-process: c3#1 read x=nil before c1#1 wrote 1; c1#1 came before c1#2 in the same session; c1#2 read y=nil before c3#1 wrote 1"},
+		"G2-item-process: c3#1 read x=nil and missed the 1 that c1#1 wrote; c1#1 came before c1#2 in the same session; c1#2 read y=nil and missed the 1 that c3#1 wrote"},
 
 	{parse("append x 1, r x [2 1]", "then: append x 2"), "G0-realtime: c2#1 appended 2 to x before c1#1 appended 1; c1#1 completed before c2#1 began"},
 	{parse("r x 1", "then: w x 1"), "G1c-realtime: c2#1 wrote 1 to x, and c1#1 read it; c1#1 completed before c2#1 began"},
-	{parse("append x 1", "then: r y", "then: r x []"), "G-single-realtime: c3#1 read x before c1#1 appended 1; c1#1 completed before c3#1 began"},
-	{during(parse("w x 1", "then: r y", "w y 1", "r y 1, r x"), 2, 3), "G-nonadjacent-realtime: c4#1 read x=nil before c1#1 wrote 1; c1#1 completed before c2#1 began; " +
-		"c2#1 read y=nil before c3#1 wrote 1; c3#1 wrote 1 to y, and c4#1 read it"},
+	{parse("append x 1", "then: r y", "then: r x []"), "G-single-realtime: c1#1 committed its append of 1 to x, but c3#1 later read x=nil, and no read has it; no order explains that: " +
+		"c3#1 read x and missed the 1 that c1#1 appended; c1#1 completed before c3#1 began"},
+	{during(parse("w x 1", "then: r y", "w y 1", "r y 1, r x"), 2, 3), "G-nonadjacent-realtime: c4#1 read x=nil and missed the 1 that c1#1 wrote; c1#1 completed before c2#1 began; " +
+		"c2#1 read y=nil and missed the 1 that c3#1 wrote; c3#1 wrote 1 to y, and c4#1 read it"},
 	{during(parse("w x 1", "then: r y", "r x, w y 1"), 2),
-		"G2-item-realtime: c3#1 read x=nil before c1#1 wrote 1; c1#1 completed before c2#1 began; c2#1 read y=nil before c3#1 wrote 1"},
+		"G2-item-realtime: c3#1 read x=nil and missed the 1 that c1#1 wrote; c1#1 completed before c2#1 began; c2#1 read y=nil and missed the 1 that c3#1 wrote"},
 
 	// These need an order of writes that no read shows.
 	{parse("w x 1", "then: w x 2", "then: r x 1"),
-		"G-single-realtime: c3#1 read x=1 before c2#1 wrote 2 (1 is older than 2, because c1#1 completed before c2#1 began); c2#1 completed before c3#1 began"},
+		"G-single-realtime: c3#1 read x=1 and missed the 2 that c2#1 wrote (1 is older than 2, because c1#1 completed before c2#1 began); c2#1 completed before c3#1 began"},
 	{parse("w x 1, w y 1", "w x 2, w y 2", "r x 1, r y 2"), "G-single: "},
 }
 
@@ -237,6 +238,6 @@ func ExampleCheck() {
 	// Output:
 	// snapshot-isolation holds
 	// serializable violated
-	//   c2#1 read alice=nil before c1#1 wrote off
-	//   c1#1 read bob=nil before c2#1 wrote off
+	//   c2#1 read alice=nil and missed the off that c1#1 wrote
+	//   c1#1 read bob=nil and missed the off that c2#1 wrote
 }

@@ -30,6 +30,7 @@ func (a *analysis) describeCycle(s scope, cycle []link) Anomaly {
 	var dependencies []checker.Dependency
 	for _, l := range cycle {
 		d := a.dependency(l)
+		d.Inferred = l.reason != 0 || l.kind == ww && a.isUnread(l)
 		if l.reason != 0 {
 			reason := joinProcessRuns(a.reasons[l.reason])
 			d.Text += " (" + a.because(l, reason) + ")"
@@ -39,7 +40,12 @@ func (a *analysis) describeCycle(s scope, cycle []link) Anomaly {
 		}
 		txns, sentences, dependencies = append(txns, l.from), append(sentences, d.Text), append(dependencies, d)
 	}
-	x := a.anomaly(name, s, chain(sentences, "; "), append(txns, witnesses...))
+	evidence := chain(sentences, "; ")
+	if missing, reader := a.markMiss(s, cycle, dependencies); missing != "" {
+		evidence = missing + "; no order explains that: " + evidence
+		witnesses = append(witnesses, reader)
+	}
+	x := a.anomaly(name, s, evidence, append(txns, witnesses...))
 	x.Cycle = dependencies
 	return x
 }
@@ -56,6 +62,9 @@ func (a *analysis) dependency(l link) checker.Dependency {
 	k := &a.keys[a.writes[max(l.older, l.newer)].key]
 	name, older, newer := short(k.name), short(a.writes[l.older].value), short(a.writes[l.newer].value)
 	switch {
+	case l.kind == ww && l.reason == 0 && a.isUnread(l) && a.writes[l.older].position != 0:
+		return checker.Dependency{Kind: "ww", Key: k.name, Text: fmt.Sprintf(
+			"%v appended %s to %s, and the %s of %v could only follow it, since no read has that", from, older, name, newer, to)}
 	case l.kind == ww:
 		return checker.Dependency{Kind: "ww", Key: k.name, Text: fmt.Sprintf("%v %s %s to %s before %v %[2]s %[6]s", from, k.past(), older, name, to, newer)}
 	case l.kind == wr:
@@ -63,7 +72,7 @@ func (a *analysis) dependency(l link) checker.Dependency {
 	case !k.isList():
 		name = shortRead(ops.TxnRead{Key: k.name, Value: a.writes[l.older].value})
 	}
-	return checker.Dependency{Kind: "rw", Key: k.name, Text: fmt.Sprintf("%v read %s before %v %s %s", from, name, to, k.past(), newer)}
+	return checker.Dependency{Kind: "rw", Key: k.name, Text: fmt.Sprintf("%v read %s and missed the %s that %v %s", from, name, newer, to, k.past())}
 }
 
 // because says why the older version of a link is the older one.

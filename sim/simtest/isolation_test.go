@@ -76,7 +76,7 @@ func TestReportHasEachEdgeOfACycle(t *testing.T) {
 	o := simtest.Try(serializable, 1, doctors(2))
 	for _, want := range []string{
 		"Write skew (G2-item): ", "c1#1 commits: r b = nil, append a off", "c2#1 commits: r a = nil, append b off",
-		"\n  c1#1 → c2#1  rw  c1#1 read b before c2#1 appended off\n", "\n  c2#1 → c1#1  rw  c2#1 read a before c1#1 appended off\n",
+		"\n  c1#1 → c2#1  rw  c1#1 read b and missed the off that c2#1 appended\n", "\n  c2#1 → c1#1  rw  c2#1 read a and missed the off that c1#1 appended\n",
 		"snapshot isolation allows it",
 	} {
 		if !strings.Contains(o.Report(), want) {

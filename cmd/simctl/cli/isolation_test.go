@@ -15,8 +15,8 @@ const (
 `
 	unwritten = "{:process 0, :type :invoke, :value [[:r :x nil]]} {:process 0, :type :ok, :value [[:r :x 3]]}"
 
-	skewEdges = `  rw  c1#1 read "y" before c0#1 appended 1
-  rw  c0#1 read :x before c1#1 appended "1"
+	skewEdges = `  rw  c1#1 read "y" and missed the 1 that c0#1 appended
+  rw  c0#1 read :x and missed the "1" that c1#1 appended
 `
 	skewRulesOut = "  rules out: repeatable-read, serializable, strong-session-serializable, strict-serializable\n"
 )
