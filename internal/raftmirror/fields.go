@@ -75,8 +75,9 @@ type sample struct {
 	terms          []uint64 // of the entries after the snapshot
 }
 
-func parse(state *observed.State) (sample, error) {
-	var p parser
+// parse keeps a first entry of term 0 only if that term has entries.
+func parse(state *observed.State, usesTermZero bool) (sample, error) {
+	p := parser{usesTermZero: usesTermZero}
 	number := func(name string) uint64 { return p.number(name, state.Fields[name]) }
 	s := sample{
 		role:     role.Of(state.Role()),
@@ -97,7 +98,10 @@ func parse(state *observed.State) (sample, error) {
 }
 
 // A parser keeps its latest error.
-type parser struct{ err error }
+type parser struct {
+	usesTermZero bool
+	err          error
+}
 
 func (p *parser) number(name string, value any) uint64 {
 	text, _ := value.(json.Number)
@@ -106,8 +110,10 @@ func (p *parser) number(name string, value any) uint64 {
 	case value == nil:
 	case err != nil:
 		p.err = fmt.Errorf("the field %q has %s, which is no integer", name, observed.Text(value))
+	case n == -1 && name == "commit": // none, where indexes count from 0
+		return 0
 	case n < 0:
-		p.err = fmt.Errorf("the field %q has %d; terms and indexes count from 1, and 0 means none, so add 1 to it", name, n)
+		p.err = fmt.Errorf("the field %q has %d, which is negative; add 1 to it, and to the fields that it is compared with", name, n)
 	}
 	return uint64(n)
 }
@@ -118,7 +124,7 @@ func (p *parser) terms(log any) (terms []uint64) {
 	if !ok && log != nil {
 		p.err = errors.New(`the field "log" is no list; name the slice of entries, or "last" and "lastTerm" instead`)
 	}
-	if len(entries) > 0 && isPlaceholder(entries[0]) {
+	if len(entries) > 0 && isPlaceholder(entries[0]) && !(p.usesTermZero && observed.Text(entries[0]) == "0") {
 		entries = entries[1:]
 	}
 	terms = make([]uint64, len(entries))

@@ -5,6 +5,7 @@
 //	sampled.go  servers that show only some of their states, as guests do
 //	fields.go   the names and values of such a state
 //	votes.go    whether such a state still has its vote
+//	zero.go     terms and indexes that count from 0
 //	logs.go     the part of a log that such a state leaves out
 package raftmirror
 
@@ -20,6 +21,7 @@ import (
 type Group struct {
 	voters   []sim.NodeID
 	previous map[logEntry]uint64 // the term of the entry before each one that was in any log
+	ledZero  bool                // term 0 has had a leader
 
 	changing bool                        // the states show the voters
 	configs  map[logEntry]members.Config // of the entries that hold one; nil: the states do not show them
@@ -72,8 +74,9 @@ type Mirror struct {
 	inUse, initial members.Config
 }
 
-// Show takes the server's next state. It returns false if a new entry has the term 0.
+// Show takes the server's next state. It returns false if a new entry has the term 0, and that has had no leader.
 func (m *Mirror) Show(s State) (valid bool) {
+	m.group.ledZero = m.group.ledZero || s.Leader && s.Term == 0
 	if m.group.changing {
 		m.followVoters(s)
 	}
@@ -112,7 +115,7 @@ func (m *Mirror) followLog(s State) (valid bool) {
 	m.cut(i)
 	for ; i <= s.LastIndex; i++ {
 		term := s.TermAt(i)
-		valid = valid && term > 0
+		valid = valid && (term > 0 || m.group.ledZero)
 		if i > 1 {
 			m.group.previous[logEntry{i, term}] = m.terms[i-2]
 		}

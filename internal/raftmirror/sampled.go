@@ -32,6 +32,7 @@ type Sampled struct {
 	// The votes of servers in term 0 and of candidates. A vote such as 0 may mean none, or the first server.
 	initialVotes, ownVotes map[string]bool
 
+	numbering   numbering
 	placeholder Placeholder
 	mayCompact  bool // a log has been shorter than its commit index, and no snapshot is named
 }
@@ -85,12 +86,15 @@ type logRule struct {
 
 func (r logRule) Check(w *sim.World, id sim.NodeID) *sim.Violation {
 	v := r.Invariant.Check(w, id)
-	if r.group.blind {
+	if r.group.blind || v != nil && r.Name() == "commits-own-term" && r.group.mayCommitOwnTerm(id) {
 		return nil
 	}
 	if v != nil && r.group.mayCompact {
 		v.Headline = cmp.Or(v.Headline, v.Detail)
 		v.Detail += `; if the servers compact their logs, name the fields "snapshot" and "snapshotTerm"`
+	} else if v != nil && r.Name() == "applied-commit-last" && r.group.placeholder.seen {
+		v.Headline = cmp.Or(v.Headline, v.Detail)
+		v.Detail += "; if its first entry, of term 0, is no placeholder, add 1 to all terms"
 	}
 	return v
 }
@@ -133,8 +137,12 @@ func (m *sampledMirror) Outdated() bool { return m.state.At < m.of.news }
 
 func (m *sampledMirror) update() {
 	g := m.of
-	s, err := parse(m.state)
-	if g.placeholder.MayStay(m.state) {
+	if !g.numbering.noteTerms(m.state) && !g.blind {
+		g.blind = true
+		g.cannotCheck("the logs, since term 0 has entries, one of which was taken for a placeholder; add 1 to all terms")
+	}
+	s, err := parse(m.state, g.numbering.termZero)
+	if !g.numbering.termZero && g.placeholder.MayStay(m.state) {
 		err = errors.New(`the log had a placeholder, and may still have one after a snapshot; leave it out, as in "log": "log[1:]", ` +
 			"or with a function if only a new log has one")
 	}
@@ -162,6 +170,7 @@ func (m *sampledMirror) update() {
 		shown.CommitIndex = max(s.commit, s.snapshot.index)
 		shown.TermAt = func(index uint64) uint64 { return terms[index-1] }
 	}
+	g.noteIndexes(m.id, m.state, &shown)
 	m.Show(shown)
 }
 

@@ -90,11 +90,21 @@ func TestStories(t *testing.T) {
 		{"inferred logs", ends, `n1 true 1 0 0 0; n1 true 1 2 4 1; n2 false 2 0 2 1; n2 true 2 0 3 2; n2 true 2 5 5 2`, ""},
 		{"inferred gap", ends, `n1 true 1 0 0 0; n1 true 1 3 4 1; n2 false 2 0 2 1; n2 true 2 0 5 2`, "leader-completeness"},
 		{"unseen election", ends, `n1 true 1 0 0 0; n1 true 1 3 4 1; n2 true 2 0 5 2`, "the later logs"},
-		{"indexes from 0", logs, `n1 false 0 -1 []`, `the field "commit" has -1`},
+		{"commit from -1", logs, `n1 false 1 -1 []; n1 true 2 -1 [1,2]; n1 true 2 1 [1,2]`, "the latest committed entry"},
+		{"commit from 0", logs, `n1 true 2 0 [1,2]; n1 true 2 1 [1,2]`, "commits-own-term, since"},
+		{"commit from 1, of an old term", logs, `n1 true 1 1 [1]; n1 true 3 1 [1,1,3]; n1 true 3 2 [1,1,3]`, "commits-own-term!"},
+		{"snapshot from -1", logs, `n1 false 0 0 [] -1`, `the field "snapshot" has -1`},
+		{"commit from 0, inferred log", ends, `n1 true 1 0 0 0; n1 true 1 0 1 1; n1 true 2 0 1 1; n1 true 2 0 2 2; n1 true 2 1 2 2`, "commits-own-term, since"},
+		{"last from -1", ends, `n1 false 0 0 -1`, `the field "last" has -1`},
+		{"terms from 0, first entry seen later", logs, `n1 true 0 0 []; n2 true 1 2 [0,1]`, ""},
+		{"terms from 0", logs, `n1 true 0 0 [0]; n2 true 1 2 [0,1]`, ""},
+		{"terms from 0, first leader unseen", logs, `n2 true 1 3 [0,0,1]`, ""},
+		{"terms from 0, entry lost", logs, `n1 true 0 0 [0]; n1 false 1 1 [0]; n2 true 2 0 []`, "leader-completeness"},
+		{"terms from 0, seen late", logs, `n2 false 1 0 [0]; n3 false 1 2 [0,0]`, "the logs, since term 0"},
 		{"text for a number", votes, `n1 false "x" 0`, `the field "term" has x`},
 	} {
 		got := play(c.fields, c.story)
-		if !strings.HasPrefix(got, c.want) || c.want == "" && got != "" {
+		if !strings.HasPrefix(got+"!", c.want) || c.want == "" && got != "" {
 			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
 		}
 	}

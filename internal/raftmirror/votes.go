@@ -16,6 +16,8 @@ type ballot struct {
 type voter struct {
 	latest sample
 	forgot uint64 // the term whose vote a restart has erased
+
+	ownIsNext bool // the entry after its commit index is of its term
 }
 
 // votedFor is the leader of the server's term, unless its latest state proves that it has no vote for that leader.

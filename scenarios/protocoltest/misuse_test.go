@@ -66,6 +66,21 @@ func TestIncompleteRaftStateFails(t *testing.T) {
 	}
 }
 
+func TestRaftTermsMayCountFromZero(t *testing.T) {
+	lower := func(s *protocoltest.RaftState) {
+		termAt := s.TermAt
+		s.TermAt = func(index uint64) uint64 { return termAt(index) - 1 }
+	}
+	fromZero := func(s *protocoltest.RaftState) {
+		lower(s)
+		s.Term = max(s.Term, 1) - 1
+	}
+	if got := complaint(editRaft(fromZero)); got != "[]" {
+		t.Errorf("got %s, want no finding", got)
+	}
+	wantComplaint(t, editRaft(lower), "term 0 has had no leader")
+}
+
 func TestIncompleteTxStateFails(t *testing.T) {
 	for hidden, want := range map[protocoltest.TxState]string{
 		protocoltest.Prepared:  "never returned Prepared",

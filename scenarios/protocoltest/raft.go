@@ -47,7 +47,7 @@ type Raft struct {
 	TransferLeadership func(p *sim.Proc, to, target sim.NodeID) (ok bool)
 }
 
-// RaftState is the state in a server's memory. Terms and indexes count from 1.
+// RaftState is the state in a server's memory. Indexes count from 1, and terms from 0 or 1.
 type RaftState struct {
 	Term          uint64
 	VotedFor      sim.NodeID // in Term; 0 means no vote

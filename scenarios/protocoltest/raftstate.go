@@ -82,7 +82,7 @@ func (h *raftHost) Group(string) invariant.Node {
 	g := h.group
 	s := g.state(h.server)
 	valid := h.mirror.Show(raftmirror.State(s))
-	require(valid, "RaftState.TermAt returned 0 for an entry; indexes and terms count from 1")
+	require(valid, "RaftState.TermAt returned 0 for an entry, but term 0 has had no leader; indexes count from 1, so leave out a placeholder")
 	if s.Leader && s.Term >= g.term {
 		g.term, g.leader, g.voters = s.Term, s.VotedFor, h.mirror.Voters()
 	}
