@@ -245,5 +245,7 @@ func (in *Installed) impose(f Fault) {
 		return
 	}
 	begun := in.strikes(f, f.String())
-	in.force = append(in.force, &inForce{begun: begun, text: f.String(), heal: f.Apply(&in.stage)})
+	x := &inForce{begun: begun, text: f.String(), since: in.stage.World.Now(), crashed: crashedServer(f)}
+	x.heal = f.Apply(&in.stage)
+	in.force = append(in.force, x)
 }

@@ -77,6 +77,27 @@ func (o *Overriding) Outside(m Model, d kernel.Delays) error {
 	return nil
 }
 
+// Impossible says which override has a duration between the two modes of its distribution, where no delay can put it either.
+func (o *Overriding) Impossible(d kernel.Delays, net sim.NetConfig, disk sim.DiskConfig) error {
+	for i, x := range o.list {
+		dist, added := o.among[i].Dist, time.Duration(0)
+		switch {
+		case !o.used[i] || x.Kind != sim.Value:
+			continue
+		case x.ID.Purpose == sim.ForLatency && x.ID.Subject == sim.OfSync:
+			dist, added = disk.Sync, d.Sync-disk.Sync.Max()
+		case x.ID.Purpose == sim.ForLatency:
+			dist, added = net.Latency, d.Message-net.Latency.Max()
+		case x.ID.Purpose != sim.ForValue:
+			continue
+		}
+		if v := time.Duration(x.Value); v > dist.Min() && v < dist.Max() && !dist.Gives(v-added, v) {
+			return fmt.Errorf("override %d (%v): the run samples from %v, which has no such value. Remove the override, or delete the plan and search again", i+1, x, dist)
+		}
+	}
+	return nil
+}
+
 // beyond says why an outcome is outside the model; "": it is not.
 func (o Override) beyond(among sim.Outcomes, m Model) string {
 	switch {

@@ -36,6 +36,7 @@ type agreement struct {
 	pending PerNode[[]application] // oldest first
 
 	reported bool
+	idle     idleness
 }
 
 type logPosition struct {
@@ -75,7 +76,11 @@ func (a *agreement) HasReports() bool { return a.reported }
 func (a *agreement) report(e *Env, p logPosition, value any) {
 	a.reported = true
 	hash := deepHash(value)
-	if first, known := a.first[p]; known && first.hash == hash || e.w.failed[a.Name()] {
+	first, known := a.first[p]
+	if known {
+		a.idle.end(e.w, a.Name())
+	}
+	if known && first.hash == hash || e.w.failed[a.Name()] {
 		return
 	}
 	pending := a.pending.Of(e.m.id)
@@ -85,6 +90,7 @@ func (a *agreement) report(e *Env, p logPosition, value any) {
 
 // Check compares the node's reports that have become durable.
 func (a *agreement) Check(w *World, id NodeID) *Violation {
+	a.idle.begin(w, a.Name())
 	pending := a.pending.Of(id)
 	if len(*pending) == 0 {
 		return nil
@@ -102,6 +108,8 @@ func (a *agreement) Check(w *World, id NodeID) *Violation {
 			a.first[r.logPosition] = r
 		case first.hash != r.hash:
 			return disagreement(w, &first, &r)
+		default:
+			a.idle.end(w, a.Name())
 		}
 	}
 	*pending = waiting

@@ -155,7 +155,11 @@ func (c *canon) streams(m *machine) {
 		return
 	}
 	for _, peer := range c.w.servers {
-		if l := m.links.get(peer.index); l.lastDue > c.w.now {
+		l := m.links.get(peer.index)
+		if slices.ContainsFunc(l.late, func(x late) bool { return x.waiting != nil }) {
+			c.refuse("links hold messages")
+		}
+		if l.lastDue > c.w.now {
 			c.say("\n  link to ", peer.id.String(), " taken for ")
 			c.at(l.lastDue)
 		}

@@ -63,6 +63,7 @@ type catchUp struct {
 	found  *Violation // and not reported yet
 	spare  []lag
 	seen   []seenReplica
+	idle   idleness
 }
 
 type seenReplica struct {
@@ -92,6 +93,7 @@ func (c *catchUp) Check(w *World, id NodeID) *Violation {
 	if !due || len(w.violated) > 0 {
 		return nil
 	}
+	c.idle.begin(w, c.name)
 	c.next = w.now + c.within/looksPerBound
 	for g := 0; g < len(c.groups) && c.found == nil; g++ {
 		c.found = c.look(w, g)
@@ -112,6 +114,9 @@ func (c *catchUp) look(w *World, g int) *Violation {
 	lags := c.spare[:0]
 	for i := range c.seen {
 		leader := &c.seen[i]
+		if leader.Leads {
+			c.idle.end(w, c.name)
+		}
 		for j := 0; leader.Leads && j < len(c.seen); j++ {
 			r := &c.seen[j]
 			if !r.isBehind(leader) {

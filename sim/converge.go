@@ -55,7 +55,8 @@ type quiet struct {
 	invoked int
 	open    PerNode[int] // operations in progress
 	pending int          // their sum
-	idle    Time         // the last start or end of an operation
+	judged  idleness
+	idle    Time // the last start or end of an operation
 }
 
 func newQuiet(name string, within time.Duration, check func(*World) *Violation) *quiet {
@@ -67,6 +68,7 @@ func (q *quiet) Name() string { return q.name }
 
 // Check looks first, because the event may be the start of an operation that ends a silent period.
 func (q *quiet) Check(w *World, id NodeID) (v *Violation) {
+	q.judged.begin(w, q.name)
 	if id.IsServer() {
 		q.stepped = w.now
 	}
@@ -87,6 +89,7 @@ func (q *quiet) look(w *World) *Violation {
 	healthy := w.HealthySince(w.Servers()...)
 	var v *Violation
 	if healthy != Never && len(w.servers) > 0 {
+		q.judged.end(w, q.name)
 		v = q.check(w)
 	}
 	if v == nil {

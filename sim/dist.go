@@ -2,7 +2,9 @@ package sim
 
 import (
 	"fmt"
+	"math"
 	"math/bits"
+	"sort"
 	"time"
 )
 
@@ -69,6 +71,39 @@ func (d Dist) Usual() time.Duration {
 		return min(d.lo+d.hi/10*7, d.to) // near the median
 	}
 	return d.lo + (d.hi-d.lo)/2
+}
+
+// Gives reports whether the distribution can give some value from one duration to another, both inclusive.
+func (d Dist) Gives(from, to time.Duration) bool {
+	overlaps := func(lo, hi time.Duration) bool { return from <= hi && lo <= to }
+	if d.shape == bimodal {
+		return d.slowPPM < million && overlaps(d.lo, d.hi) || d.slowPPM > 0 && overlaps(d.slowLo, d.to)
+	}
+	return overlaps(d.Min(), d.Max())
+}
+
+// Below is how many of a million values are below v.
+func (d Dist) Below(v time.Duration) (ppm uint32) {
+	switch d.shape {
+	case exponential: // the larger a draw, the smaller its value
+		const step = math.MaxUint64 / million
+		return million - uint32(sort.Search(million, func(i int) bool { return d.sample(uint64(i)*step+step/2) < v }))
+	case bimodal:
+		slow := min(d.slowPPM, million)
+		return shareBelow(v, d.lo, d.hi, million-slow) + shareBelow(v, d.slowLo, d.to, slow)
+	default:
+		return shareBelow(v, d.lo, d.hi, million)
+	}
+}
+
+// shareBelow is how many of n values that are uniform in lo … hi are below v.
+func shareBelow(v, lo, hi time.Duration, n uint32) uint32 {
+	if v > hi {
+		return n
+	}
+	high, low := bits.Mul64(uint64(max(v, lo)-lo), uint64(n))
+	share, _ := bits.Div64(high, low, uint64(hi-lo)+1)
+	return uint32(share)
 }
 
 // Plus shifts the distribution by a constant.

@@ -140,3 +140,35 @@ func TestChance(t *testing.T) {
 		}
 	}
 }
+
+func TestBelowAndGivesAgreeWithSamples(t *testing.T) {
+	const ms = time.Millisecond
+	for _, c := range []struct {
+		d     Dist
+		never time.Duration
+	}{
+		{Fixed(5 * ms), 4 * ms},
+		{Uniform(ms, 9*ms), 10 * ms},
+		{Exponential(ms, 2*ms, 7*ms), 8 * ms},
+		{Bimodal(ms, 4*ms, 50*ms, 60*ms, 100_000), 20 * ms},
+		{Bimodal(ms, 4*ms, 50*ms, 60*ms, 0), 55 * ms},
+	} {
+		const n = 20_000
+		for _, v := range []time.Duration{0, 2 * ms, 5 * ms, 7 * ms, 55 * ms, time.Hour} {
+			below := 0
+			for k := range uint64(n) {
+				x := c.d.Sample(drawKeyed(1, k, 0, ForValue))
+				if !c.d.Gives(x, x) {
+					t.Fatalf("%v has given %v, but says that it cannot", c.d, x)
+				}
+				below += int(outcome(x < v))
+			}
+			if got, want := int(c.d.Below(v)), below*(million/n); max(got-want, want-got) > million/100 {
+				t.Errorf("%v: Below(%v) is %d, but samples give %d", c.d, v, got, want)
+			}
+		}
+		if c.d.Gives(c.never, c.never) || !c.d.Gives(0, 5*ms) {
+			t.Errorf("%v says that it gives %v, or nothing up to 5ms", c.d, c.never)
+		}
+	}
+}

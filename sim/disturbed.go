@@ -141,6 +141,7 @@ func (w *World) underway(m, dst *machine, ev *event, s *messageStream, due Time)
 	if effect.clog != nil {
 		w.net.hit(func(r *LinkRule) bool { return r.Clog })
 		effect.clog.waiting = append(effect.clog.waiting, parked{*ev, due - w.now, true})
+		w.noteStopped(ev)
 		ev.kind = evNothing // its slot in the queue comes up and does nothing
 		ev.msg = nil
 	}
@@ -187,6 +188,7 @@ func (w *World) frozenInFlight(m *machine, ev *event) bool {
 	w.net.hit(func(r *LinkRule) bool { return r.Hold && (r.Limit == 0 || r == hold) })
 	hold.waiting = append(hold.waiting, parked{ev: *ev})
 	hold.full = len(hold.waiting) == hold.Limit
+	w.noteStopped(ev)
 	return true
 }
 

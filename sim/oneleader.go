@@ -24,6 +24,7 @@ type oneLeader struct {
 	servers group
 	leaders map[Field]leadership // by term
 	last    PerNode[shownRole]
+	idle    idleness
 }
 
 type leadership struct {
@@ -41,6 +42,7 @@ type shownRole struct {
 func (*oneLeader) Name() string { return "one-leader-per-term" }
 
 func (o *oneLeader) Check(w *World, id NodeID) *Violation {
+	o.idle.begin(w, o.Name())
 	if !o.servers.has(id) || !w.Up(id) {
 		return nil
 	}
@@ -69,6 +71,7 @@ func (o *oneLeader) Check(w *World, id NodeID) *Violation {
 		return nil
 	}
 	last.led = term
+	o.idle.end(w, o.Name())
 	return o.leads(w, id, now.Text, term)
 }
 

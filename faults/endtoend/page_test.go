@@ -136,6 +136,7 @@ The weights [follow from the CPU time to find known bugs](../testdata/results/se
 
 A *schedule* chooses each step: which message arrives, which timer fires, which server restarts. Nodes that it leaves out are paused, so
 few take part at a time, and no heartbeat repairs the damage. A seed tries several of a few hundred messages each, and checks their invariants and histories.
+Random values follow their distributions, so a schedule [adds no luck](debugging.md#what-a-shrunk-plan-keeps).
 
 | style | what happens |
 |---|---|

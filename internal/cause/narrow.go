@@ -13,6 +13,32 @@ import (
 // narrowIn is the narrower name of a finding of a run. It is the same with and without records.
 func narrowIn(r *run.Result, f *run.Finding) string { return Narrow(f, nodeNames(r)) }
 
+// isNamed reports whether a finding of a run has a narrower name. Earlier releases left the anomaly of a user's checker out of it.
+func isNamed(r *run.Result, f *run.Finding, name string) bool {
+	if narrowIn(r, f) == name {
+		return true
+	}
+	plain := *f
+	plain.Evidence.OwnAnomaly = ""
+	return f.Evidence.OwnAnomaly != "" && narrowIn(r, &plain) == name
+}
+
+// Current gives the names that a plan has recorded as a run has them now. One that the run lacks stays as it is.
+func Current(r *run.Result, recorded []string) (names []string) {
+	for _, name := range recorded {
+		had := len(names)
+		for i := range r.Findings {
+			if f := &r.Findings[i]; isNamed(r, f, name) && !slices.Contains(names[had:], narrowIn(r, f)) {
+				names = append(names, narrowIn(r, f))
+			}
+		}
+		if len(names) == had {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
 // Narrow is the narrower name of one finding. It never guesses who is waiting. nodes are as for Name.
 func Narrow(f *run.Finding, nodes []string) string {
 	e, bare := f.Evidence, *f
@@ -28,10 +54,21 @@ func Narrow(f *run.Finding, nodes []string) string {
 	case e.Fact != "":
 		what = join(": ", e.Fact, shape(firstClause(e.Error), append(slices.Clip(nodes), f.Subject)))
 	}
+	if what == "" && e.OwnAnomaly != "" && f.Verdict.Broken() {
+		what = withAnomaly(e.OwnAnomaly, distinction(&bare, append(slices.Clip(nodes), f.Subject), ""))
+	}
 	if what == "" {
 		return Name(&bare, nodes, "")
 	}
 	return canonical(f.Property + ": " + what)
+}
+
+// withAnomaly puts the anomaly of a user's checker before the words of its detail, unless those begin with it.
+func withAnomaly(anomaly, words string) string {
+	if strings.HasPrefix(words, anomaly) {
+		return words
+	}
+	return join(": ", anomaly, words)
 }
 
 // lineNumber is in the name of a program that is a function of a test. Edits change it.

@@ -46,7 +46,7 @@ func Expected(plan faults.Plan, property string) (names []string) {
 // AsRecorded is the result with the cause first that its plan names first.
 func AsRecorded(r *run.Result) *run.Result {
 	if e := r.Plan.Expect; e != nil && len(e.Causes) > 0 {
-		return Lead(r, e.Causes[0])
+		return Lead(r, Current(r, e.Causes)[0])
 	}
 	return r
 }
@@ -68,7 +68,7 @@ func Differences(r *run.Result, e *faults.Expect) (list []run.Difference, hashCo
 	if len(list) > 0 || len(e.Causes) == 0 {
 		return list, hashCompared
 	}
-	want, got := sorted(e.Causes), sorted(Violations(r))
+	want, got := sorted(Current(r, e.Causes)), sorted(Violations(r))
 	if want != got {
 		list = append(list, run.Difference{What: "cause", Expected: want, Got: cmp.Or(got, "none")})
 	}

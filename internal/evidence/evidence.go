@@ -20,6 +20,7 @@ type Evidence struct {
 	Symptom string
 
 	Anomaly    string // of a history: "stale read"
+	OwnAnomaly string `json:",omitempty"` // checker.Result.Anomaly of a user's checker; released names leave it out
 	Exits      []Exit // that the detail tells of, in its order
 	OpenCall   string // an operation that has not returned: get(k1)
 	LastError  string // of a client that has no success

@@ -552,3 +552,21 @@ const (
 	//  - since: is [masked](compose-reference.md#secrets)
 	EncodedSecrets Rule = 5
 )
+
+// The fault model, since version 6.
+const (
+	// OrderedRelease: the messages that a `hold` or a `clog` releases on a FIFO link
+	//  - before: may arrive after later ones
+	//  - since: keep their order
+	OrderedRelease Rule = 6
+
+	// WholeDowntime: a server that has been down for less than `MinDowntime` when the fault phase ends
+	//  - before: restarts at once
+	//  - since: stays down for that time, and the fault phase goes on until then
+	WholeDowntime Rule = 6
+
+	// PlausibleSchedules: the draws of a random schedule
+	//  - before: are uniform between their bounds
+	//  - since: follow their distributions, and the schedule [adds no luck](debugging.md#what-a-shrunk-plan-keeps)
+	PlausibleSchedules Rule = 6
+)

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"distsim/faults"
+	"distsim/internal/semantics"
 	"distsim/sim"
 	"distsim/sim/run"
 	"distsim/sim/run/reduce"
@@ -92,6 +93,9 @@ func Doubt(file string, original *run.Result, small faults.Plan) string {
 	text := fmt.Sprintf("The original plan, %s, passes, so this may be another failure than the one that was found.\n", filepath.ToSlash(file))
 	if err := original.Bounds.Check(small.Faults, original.Plan.Faults); err != nil {
 		text += fmt.Sprintf("The test cannot generate the shrunk plan: %v.\n", err)
+	}
+	if len(small.Overrides) > 0 && !small.Rules().Has(semantics.PlausibleSchedules) {
+		text += "Earlier releases could add luck to a shrunk plan, such as equal random IDs or a streak of losses. If its overrides show that, delete it.\n"
 	}
 	if changes := Changed(original.Plan, small); changes != nil {
 		text += fmt.Sprintf("The shrunk plan has other parameters: %v.\n", changes)

@@ -3,7 +3,10 @@
 package startup
 
 import (
+	"fmt"
 	"time"
+
+	"distsim/internal/semantics"
 )
 
 // LeastAge is the shortest that a seed has. It outlasts a timer of a minute.
@@ -34,6 +37,12 @@ type State struct {
 	// If MaxDown is set, TooManyDown is the first fault that has exceeded it by the rule of package down.
 	MaxDown     int
 	TooManyDown error
+
+	// Broken is the first promise of the fault model that the run has broken because it lacks a later rule.
+	Broken error
+
+	// Idle names the invariants that have had nothing to judge so far.
+	Idle []string
 
 	// Unchecked lists the properties that the world cannot check and the settings that cannot apply, each with its reason.
 	Unchecked []string
@@ -81,4 +90,11 @@ type Stop struct {
 	Signal int
 	Name   string // of the signal
 	Grace  time.Duration
+}
+
+// NoteBroken sets Broken, unless it is set.
+func (s *State) NoteBroken(lacking semantics.Rule, what string) {
+	if s.Broken == nil {
+		s.Broken = fmt.Errorf("%s, because the plan's semantics are older than %d. Write \"semantics: %[2]d\" into it, or delete it and search again", what, lacking.Since())
+	}
 }

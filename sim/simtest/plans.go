@@ -77,7 +77,7 @@ func plansOf(cfg resolved, servers int) *rapid.Generator[faults.Plan] {
 			plan.Faults[i].At += cfg.start
 		}
 		plan.Semantics, plan.Start = cfg.semantics, cfg.start
-		if cfg.FileSystem != "" {
+		if cfg.FileSystem != "" || cfg.Net.FIFO || model.MinDowntime > 0 {
 			plan.Semantics = faults.Semantics
 		}
 		plan.Seed = uint64(rapid.Uint32().Draw(t, "seed")) // last: the faults shrink in the run that they broke
@@ -126,7 +126,7 @@ func (c resolved) space(build func(w *sim.World)) (resolved, error) {
 	if err := model.CheckWorld(model.Servers); err != nil {
 		return c, c.inFaults(err)
 	}
-	space := Config{Faults: model, Chaos: system.Chaos, FileSystem: c.FileSystem}.complete()
+	space := Config{Net: c.Net, Faults: model, Chaos: system.Chaos, FileSystem: c.FileSystem}.complete()
 	if system.Script != nil {
 		space.Script = system.Script(1)
 	}

@@ -54,6 +54,7 @@ const (
 	hunt       = own + "internal/hunt"
 	advice     = own + "internal/advice"
 	evidence   = own + "internal/evidence"
+	overrun    = own + "internal/overrun"
 	visualize  = own + "internal/visualize"
 	names      = own + "internal/names"
 	nodeNames  = own + "internal/nodenames"
@@ -133,7 +134,7 @@ func simArrows() []Arrow {
 			"it has only tests"},
 		{own + "sim/explore", []string{"std", own + "sim"},
 			"which runs there are is a matter of decisions alone"},
-		{own + "sim/run/...", []string{"std", own + "internal/historypage", down, kernel, mistakes, display, semantics, own + "sim", history, phrase, own + "sim/run/...", own + "faults/...", own + "checker/...", input, guests, guestTrace, container, activity, waits, guestConns, guestWords, guestWiden, wallClock, spelling, reruns, startup, lazyRegexp, advice, evidence, names, nodeNames, misuse, child, hunt, schedule, rounds, cause, visualize, recovery, sites, matrix, lookahead},
+		{own + "sim/run/...", []string{"std", overrun, own + "internal/historypage", down, kernel, mistakes, display, semantics, own + "sim", history, phrase, own + "sim/run/...", own + "faults/...", own + "checker/...", input, guests, guestTrace, container, activity, waits, guestConns, guestWords, guestWiden, wallClock, spelling, reruns, startup, lazyRegexp, advice, evidence, names, nodeNames, misuse, child, hunt, schedule, rounds, cause, visualize, recovery, sites, matrix, lookahead},
 			"a plan means one run, for every caller and every protocol"},
 		{own + "sim/simtest/...", []string{"std", down, own + "sim", history, role, phrase, own + "sim/run/...", own + "sim/transcript", own + "sim/simtest/...", own + "faults/...", own + "checker/...", own + "internal/...", input, porcupine, rapid},
 			"simtest drives any protocol, so it knows none"},
@@ -198,6 +199,8 @@ func internalArrows() []Arrow {
 			"the kernel imports it"},
 		{visualize, []string{"std", history, input, porcupine},
 			"the checker imports it"},
+		{overrun, []string{"std", evidence},
+			"it bounds the time and memory of a search, and knows nothing of runs"},
 		{evidence, []string{"std"},
 			"the kernel imports it"},
 		{startup, []string{"std", semantics, advice, schedule},
@@ -260,7 +263,7 @@ func internalArrows() []Arrow {
 			"histories in EDN and in JSON spell operations alike, and every guest imports it"},
 		{spelling, []string{"std"},
 			"it only compares words"},
-		{own + "internal/shrunk", []string{"std", own + "sim", phrase, own + "sim/run/...", own + "faults/..."},
+		{own + "internal/shrunk", []string{"std", semantics, own + "sim", phrase, own + "sim/run/...", own + "faults/..."},
 			"go test and simctl say the same about a shrunk plan"},
 		{textFile, []string{"std"},
 			"it only decodes bytes"},
@@ -268,7 +271,7 @@ func internalArrows() []Arrow {
 			"go test and hunts name a failure alike"},
 		{hunt, []string{"std", own + "sim", matrix, own + "sim/run", phrase, own + "faults", own + "faults/near", own + "checker", advice, cause, input, startup, guestWiden, own + "internal/shrunk"},
 			"go test and simctl run, group and judge seeds alike"},
-		{own + "internal/analysis", []string{"std", own + "sim/run/...", own + "faults/...", own + "internal/shrunk", cause, reruns},
+		{own + "internal/analysis", []string{"std", own + "sim/run/...", own + "faults/...", own + "internal/shrunk", cause, reruns, overrun},
 			"go test and simctl analyze a failure alike"},
 		{own + "internal/...", []string{"std", own + "sim", phrase, own + "sim/run/...", own + "internal/..."},
 			"what go test and simctl share knows neither of them"},

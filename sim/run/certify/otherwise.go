@@ -34,7 +34,7 @@ func (s *sampler) outcome(p faults.Plan, r *run.Result) outcome {
 	_, violates := s.judge.Seen(r)
 	s.violated = s.violated || violates
 	names := cause.Violations(r)
-	recorded := func(name string) bool { return slices.Contains(s.causes, name) }
+	recorded := func(name string) bool { return slices.Contains(cause.Current(r, s.causes), name) }
 	same := len(s.causes) == 0 || len(names) == 0 || slices.ContainsFunc(names, recorded)
 	if violates && same {
 		return failsAsBefore

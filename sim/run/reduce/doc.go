@@ -35,6 +35,7 @@
 //   - Faults that no model covers, as with Config.Script alone, are removed or left unchanged.
 //   - A minimized schedule loses single messages only if the model has loss, or the failure needs that of the network. It has no quotas that leave
 //     work undone in a run without faults.
+//   - It adds no luck: random values are kept or drawn again, and no streak of them is rarer than in the failing run.
 //   - If the scenario's NeverChosen reports an operation, the plan keeps the clients' own code.
 //
 // simctl fixed perturbs a plan within the same bounds, but also moves a script as a whole. If the original plan passes, and

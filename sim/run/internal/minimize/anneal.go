@@ -63,6 +63,7 @@ func (s *search) anyManner() manner {
 		redraw: r.oneIn(2),
 		quit:   !r.oneIn(4),
 	}
+	m.lossy = s.losesByChance() && r.oneIn(2)
 	if r.oneIn(2) && (!s.whole || r.oneIn(4)) {
 		m.tail = r.size(60)
 	}

@@ -44,7 +44,7 @@ func (c *compiler) synced(s *pendingSync, took sim.Time) {
 // unfinished makes a node's oldest sync outlast its crash.
 func (c *compiler) unfinished(n *node, crash sim.Time) {
 	if c != nil && len(n.syncs) > 0 {
-		c.synced(&n.syncs[0], max(crash+1-n.syncStart(), c.player.sync.usual))
+		c.synced(&n.syncs[0], c.player.sync.possible(max(crash+1-n.syncStart(), c.player.sync.usual)))
 	}
 }
 

@@ -12,6 +12,9 @@
 // A schedule without debts compiles to overrides, pauses, crashes and quotas. Only a plan that fails under the ordinary
 // scheduler, within the fault model, is a result. So a mistake of the player can make a result longer, but not wrong.
 //
+// The model bounds what may happen, but not how likely it is. So no move picks a random value (draws.go), and a run with a
+// streak of like outcomes does not count (luck.go).
+//
 // The player also runs random schedules, to find failures in the first place; see [Walker].
 package minimize
 

@@ -1,16 +1,26 @@
 package minimize
 
 import (
+	"time"
+
 	"distsim/faults"
 	"distsim/sim"
 )
 
-// A draw is a random decision within a step.
+// A draw is a random decision within a step. No move picks its value: a move keeps it, drops it, or has it drawn again.
 type draw struct {
-	name          string
-	value, lo, hi int64
-	purpose       sim.Purpose
-	duration      bool
+	name     string
+	value    int64
+	purpose  sim.Purpose
+	duration bool
+	seeded   bool // the plan's seed gives this value to some draw, which may be another one by now
+	fresh    bool // the next run draws it again
+}
+
+// A named value is what two draws have in common if they collide.
+type namedValue struct {
+	name  string
+	value int64
 }
 
 // isDraw reports whether a decision belongs to a step. The schedule itself decides on the times and fates of messages and syncs.
@@ -26,7 +36,7 @@ func isDraw(id *sim.Identity, o *sim.Outcomes) bool {
 	return false
 }
 
-// Choose gives a step its own draws, within their declared ranges.
+// Choose gives a step its own draws.
 func (p *player) Choose(id sim.Identity, o sim.Outcomes, drawn int64) int64 {
 	switch {
 	case p.world == nil || len(p.out) == 0:
@@ -34,35 +44,128 @@ func (p *player) Choose(id sim.Identity, o sim.Outcomes, drawn int64) int64 {
 	case !isDraw(&id, &o):
 		return p.undecided(id, drawn)
 	}
-	d := draw{name: id.Name, purpose: id.Purpose, value: drawn, hi: o.N - 1}
-	switch o.Kind {
-	case sim.Value:
-		d.lo, d.hi, d.duration = int64(o.Dist.Min()), int64(o.Dist.Max()), true
-	case sim.Chance:
-		d.lo, d.hi = int64(min(o.PPM/1_000_000, 1)), int64(min(o.PPM, 1))
-	}
-	p.decide(&d)
+	s := &p.out[len(p.out)-1]
+	d := draw{name: id.Name, purpose: id.Purpose, value: drawn, duration: o.Kind == sim.Value}
+	p.decide(&d, &o, s.draws)
+	d.seeded = d.seeded || d.value == drawn
 	if d.value != drawn {
 		p.compiler.override(faults.Override{ID: id, Kind: o.Kind, Value: d.value})
 	}
-	s := &p.out[len(p.out)-1]
+	if p.walk == nil { // a walk selects no draws
+		p.luck.noteDraw(&id, &o, d.value)
+	}
 	p.draws = append(p.draws, d)
 	s.draws = p.draws[len(p.draws)-len(s.draws)-1:]
 	return d.value
 }
 
-// decide gives a draw the value that the running step lists for it.
-func (p *player) decide(d *draw) {
+// decide replaces the seed's value of a draw with the one that the running step lists. The step has made some draws before.
+func (p *player) decide(d *draw, o *sim.Outcomes, before []draw) {
+	switch w := p.listed(d); {
+	case w == nil && !p.redraw:
+	case w == nil || w.fresh:
+		d.value = p.sample(o)
+	case d.purpose != sim.ForValue && o.Kind == sim.Pick: // of what a crash keeps, the most there is
+		d.value = min(w.value, o.N-1)
+	case !gives(o, w.value):
+		d.value = p.sample(o)
+	case w.seeded && w.value != d.value:
+		d.value = p.moved(w, o, before)
+		d.seeded = d.value == w.value
+	default:
+		d.value = w.value
+	}
+}
+
+// listed takes the running step's next draw of the same name, or returns nil.
+func (p *player) listed(d *draw) *draw {
 	for i := range p.wanted[:min(len(p.wanted), 64)] {
 		if w := &p.wanted[i]; p.drawn>>i&1 == 0 && w.name == d.name && w.purpose == d.purpose {
 			p.drawn |= 1 << i
-			d.value = min(max(w.value, d.lo), d.hi)
-			return
+			return w
 		}
 	}
-	if p.redraw {
-		d.value = d.lo + p.random.below(d.hi-d.lo+1)
+	return nil
+}
+
+// gives reports whether a value is one of some outcomes.
+func gives(o *sim.Outcomes, v int64) bool {
+	switch o.Kind {
+	case sim.Chance:
+		return v == 0 && o.PPM < million || v == 1 && o.PPM > 0
+	case sim.Value:
+		return o.Dist.Gives(time.Duration(v), time.Duration(v))
 	}
+	return v < o.N
+}
+
+// sample draws one of some outcomes, each as often as a seed does.
+func (p *player) sample(o *sim.Outcomes) int64 {
+	switch {
+	case o.Kind == sim.Pick:
+		return p.random.below(o.N)
+	case p.evenly:
+		return p.sampleEvenly(o)
+	case o.Kind == sim.Value:
+		return int64(o.Dist.Sample(p.random.next()))
+	case p.random.below(million)+int64(o.PPM) >= million:
+		return 1
+	}
+	return 0
+}
+
+// sampleEvenly draws a chance or a duration as walks do without the rule PlausibleSchedules: any value between its bounds.
+func (p *player) sampleEvenly(o *sim.Outcomes) int64 {
+	least, most := int64(o.Dist.Min()), int64(o.Dist.Max())
+	if o.Kind == sim.Chance {
+		least, most = int64(min(o.PPM/million, 1)), int64(min(o.PPM, 1))
+	}
+	return least + p.random.below(most-least+1)
+}
+
+// keptOutcomes is how many outcomes a moved value still tells apart.
+const keptOutcomes = 1024
+
+// moved is a value of the seed for another draw than its own. That one may still happen, perhaps only with the corrected code.
+// So that the two do not collide, a value from a large range changes a little. Draws of one name in one step count as the
+// digits of one value.
+func (p *player) moved(w *draw, o *sim.Outcomes, before []draw) int64 {
+	spread := spreadOf(o)
+	if p.collided[namedValue{w.name, w.value}] {
+		return w.value
+	}
+	if spread == 0 && o.Kind == sim.Pick && isLowDigit(w.name, o.N, before) {
+		return (w.value + 1 + p.random.below(o.N-1)) % o.N
+	}
+	if spread == 0 {
+		return w.value
+	}
+	by := 1 + p.random.below(spread)
+	for _, v := range [...]int64{w.value - by, w.value + by} {
+		if v >= 0 && gives(o, v) {
+			return v
+		}
+	}
+	return p.sample(o)
+}
+
+// spreadOf is by how much a moved value changes at most. It is 0 for a small range.
+func spreadOf(o *sim.Outcomes) int64 {
+	if o.Kind == sim.Value {
+		return int64(o.Dist.Usual()-o.Dist.Min()) / (keptOutcomes / 2)
+	}
+	return o.N / keptOutcomes
+}
+
+// isLowDigit reports whether the earlier draws of a name, of n outcomes each, have more than keptOutcomes together.
+func isLowDigit(name string, n int64, before []draw) bool {
+	outcomes := int64(1)
+	for i := 0; i < len(before) && outcomes <= keptOutcomes; i++ {
+		if before[i].name == name {
+			outcomes *= n
+		}
+	}
+	return outcomes > keptOutcomes
 }
 
 // undecided keeps the seed from losing or duplicating a message, since that is up to the schedule.

@@ -184,6 +184,8 @@ func (p *player) outlastFaults() {
 func (p *player) finish(release bool) {
 	p.chargeLosses()
 	p.kernel.Advance(int64(p.now() + 1))
+	p.loseRestByChance()
+	p.noteFates()
 	for i := range p.all {
 		n := &p.all[i]
 		if !p.sleeps(n) {
@@ -227,7 +229,7 @@ func (p *player) finish(release bool) {
 func (p *player) appendSyncs(events []kernel.Event, n *node) []kernel.Event {
 	for _, s := range n.syncs {
 		start := max(s.issued, n.freeAt)
-		n.freeAt = max(start+p.sync.usual, p.now())
+		n.freeAt = start + p.sync.possible(max(p.sync.usual, p.now()-start))
 		p.compiler.synced(&s, n.freeAt-start)
 		s.At = int64(n.freeAt)
 		events = append(events, s.Event)

@@ -7,6 +7,7 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/evidence"
+	"distsim/internal/overrun"
 	"distsim/sim"
 )
 
@@ -14,6 +15,7 @@ import (
 type judge struct {
 	system System
 	ask    *evidence.Minimize
+	guard  *overrun.Guard // may be nil
 	player
 	how   How
 	base  faults.Plan // the failing plan without its faults
@@ -23,6 +25,10 @@ type judge struct {
 	whole bool
 
 	endsFaults bool // the fault phase ends with the schedule
+
+	// A schedule may have the luck of the failing run. Its first replay seems to have more if faults have delayed
+	// messages, so that much is only a debt.
+	allowed, tolerated allowance
 
 	last  uint64 // the record with which the schedule has ended
 	spent uint64
@@ -38,6 +44,7 @@ const (
 func (j *judge) count(v Verdict) Verdict {
 	j.runs++
 	j.spent += v.Work + runWork
+	j.guard.Count(v.Work + runWork)
 	return v
 }
 
@@ -58,6 +65,12 @@ func (j *judge) fails(list []step, m manner) bool {
 			m.exact, m.tail, m.novel = true, 0, false
 			return j.fails(j.kept()[:i], m)
 		}
+	}
+	if !m.lucky && j.luck.exceeds(&j.tolerated, j.most) {
+		return false
+	}
+	if !m.lucky && j.luck.exceeds(&j.allowed, j.most) {
+		j.debt += 2
 	}
 	if j.cost <= m.limit && !j.withinModel() {
 		j.debt += 2

@@ -17,6 +17,7 @@ type message struct {
 	previous int32 // on its link
 	sibling  int32 // the one before it of its source
 	taken    int8
+	lost     bool // by chance, unless a step takes it after all
 	gone     bool // it has missed its receiver, or a later one has overtaken it on a FIFO link
 
 	broadcast bool // its step has sent the same type to another server; only a walk sets it
@@ -110,10 +111,17 @@ func (p *player) clearLink(n *node, i int32) bool {
 
 // noteMissable precedes the end of a fault. A message that the fault would stop now need never be delivered.
 func (p *player) noteMissable() {
-	for i := p.oldest; i < len(p.messages) && !p.loses; i++ {
-		if m := &p.messages[i]; m.inFlight() && m.missable == 0 && m.sent+p.message.least < p.now() && !p.kernel.Accepts(&m.Event) {
-			m.missable = p.now() - 1
+	for i := p.oldest; i < len(p.messages) && p.hasDeadlines(); i++ {
+		if m := &p.messages[i]; m.inFlight() && p.hasDeadline(m) && m.missable == 0 && m.sent+p.message.least < p.now() && !p.kernel.Accepts(&m.Event) {
+			p.missAt(m, p.now()-1)
 		}
+	}
+}
+
+// missAt notes that a message could arrive at some time without a step, if it can take so long.
+func (p *player) missAt(m *message, at sim.Time) {
+	if !p.message.isSkipped(at - m.sent) {
+		m.missable = at
 	}
 }
 
@@ -121,19 +129,40 @@ func (p *player) noteMissable() {
 func (p *player) miss(i int32) bool {
 	m := &p.messages[i]
 	if m.missable == 0 && !p.kernel.Accepts(&m.Event) {
-		m.missable = max(p.now(), m.sent+p.message.least)
+		p.missAt(m, max(p.now(), m.sent+p.message.least))
 	}
 	m.gone = m.missable != 0
 	return m.gone
 }
 
-// deliverDue deals with a message that can neither be lost nor take any longer.
+// loseByChance loses a message that was lost before, or with anew any. It reports whether it has.
+func (p *player) loseByChance(m *message, anew bool) bool {
+	like := bit(m.Type, sim.NodeID(m.To))
+	if !p.needsLuck(m) || !anew && p.facts[m.source].lostBefore&like == 0 {
+		return false
+	}
+	p.out[m.source].lost |= like
+	m.lost = true
+	return true
+}
+
+// loseRestByChance decides on the messages that are in flight after the schedule.
+func (p *player) loseRestByChance() {
+	for i := p.oldest; i < len(p.messages) && p.losesByChance(); i++ {
+		if m := &p.messages[i]; m.inFlight() && m.missable == 0 {
+			p.loseByChance(m, p.lossy && p.losesRest)
+		}
+	}
+}
+
+// deliverDue deals with a message that cannot take any longer.
 func (p *player) deliverDue(i int32) {
 	m := &p.messages[i]
 	n := p.node(sim.NodeID(m.To))
 	next := p.upcoming(n)
 	listed := next != nil && next.kind == deliver && next.typ == m.Type && get(p.became, int(next.source)) == m.source
-	if p.miss(i) || (!listed || n.paused || next.at > p.now() && !p.hasty) && p.skips() {
+	unwanted := !listed || n.paused || next.at > p.now() && !p.hasty
+	if p.miss(i) || unwanted && (p.loseByChance(m, p.lossy) || p.skips()) {
 		return
 	}
 	for p.resume(n); n.due < p.now() && !p.over(); {
@@ -145,14 +174,27 @@ func (p *player) deliverDue(i int32) {
 	}
 }
 
-// appendInFlight appends the messages that arrive after the schedule. Those that are overdue are lost, if they may be.
+// isLost reports whether a message that is in flight after the schedule never arrives.
+func (p *player) isLost(m *message) bool {
+	if p.needsLuck(m) {
+		return m.lost
+	}
+	return p.loses && (p.losesRest || sim.Time(m.At) < p.now())
+}
+
+// arrival is when a message that is in flight after the schedule arrives, unless it is lost.
+func (p *player) arrival(m *message) sim.Time {
+	return m.sent + p.message.possible(max(sim.Time(m.At), p.now())-m.sent)
+}
+
+// appendInFlight appends the messages that arrive after the schedule.
 func (p *player) appendInFlight(events []kernel.Event) []kernel.Event {
 	for i := 1; i < len(p.messages); i++ {
 		m := &p.messages[i]
-		if m.taken > 0 || m.gone || m.missable != 0 || p.loses && m.From != m.To && (p.losesRest || sim.Time(m.At) < p.now()) {
+		if m.taken > 0 || m.gone || m.missable != 0 || m.From != m.To && p.isLost(m) {
 			continue
 		}
-		m.At = max(m.At, int64(p.now()))
+		m.At = int64(p.arrival(m))
 		m.missable = sim.Time(m.At)
 		events = append(events, m.Event)
 	}

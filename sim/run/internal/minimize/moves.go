@@ -216,26 +216,14 @@ func (e *edit) changeFault() {
 	}
 }
 
-// timing gives the timers that fire short durations, and the others long ones.
+// timing has some durations of the stretch drawn again.
 func (e *edit) timing() {
-	fires := e.ids()
-	for i := range e.list {
-		if x := &e.list[i]; x.kind == timer {
-			fires[x.source+1] = true
-		}
-	}
-	part, slowClients := e.withBoots(), e.random.oneIn(3)
+	part := e.withBoots()
 	for i := range part {
 		x := &part[i]
 		x.draws = slices.Clone(x.draws)
 		for j := range x.draws {
-			switch d := &x.draws[j]; {
-			case !d.duration:
-			case fires[x.id+1] && !(slowClients && x.node.IsClient()):
-				d.value = d.lo + e.random.below((d.hi-d.lo)/50+1)
-			default:
-				d.value = d.hi - e.random.below((d.hi-d.lo)/50+1)
-			}
+			x.draws[j].fresh = x.draws[j].duration && e.random.oneIn(2)
 		}
 	}
 }
@@ -257,13 +245,13 @@ func (e *edit) rest() {
 	}
 }
 
+// changeDraw has one value drawn again.
 func (e *edit) changeDraw() {
 	r := &e.random
 	for range 10 {
 		if x := &e.list[r.intn(len(e.list))]; len(x.draws) > 0 {
 			x.draws = slices.Clone(x.draws)
-			d := &x.draws[r.intn(len(x.draws))]
-			d.value = [...]int64{d.lo, d.hi, d.lo + r.below(d.hi-d.lo+1)}[min(r.intn(4), 2)]
+			x.draws[r.intn(len(x.draws))].fresh = true
 			return
 		}
 	}
@@ -358,27 +346,29 @@ func swap(list []step, a, b sim.NodeID) {
 	}
 }
 
-// carryDraws gives the last draws before the stretch the values of the last ones in it, for one node or, with 0, for
+// carryDraws exchanges the last draws before the stretch with the last ones in it, for one node or, with 0, for
 // all. An early operation then stands in for a late one.
 func (e *edit) carryDraws(only sim.NodeID) {
 	type key struct {
 		node sim.NodeID
 		name string
 	}
-	last := map[key]int64{}
-	for _, x := range e.stretch() {
-		for _, d := range x.draws {
-			if only == 0 || x.node == only {
-				last[key{x.node, d.name}] = d.value
+	type place struct{ step, draw int }
+	last := map[key]place{}
+	for i := e.from; i < e.to; i++ {
+		for j, d := range e.list[i].draws {
+			if node := e.list[i].node; only == 0 || node == only {
+				last[key{node, d.name}] = place{i, j}
 			}
 		}
 	}
 	for i := e.from - 1; i >= 0 && len(last) > 0; i-- {
 		x := &e.list[i]
 		for j, d := range x.draws {
-			if v, ok := last[key{x.node, d.name}]; ok {
-				x.draws = slices.Clone(x.draws)
-				x.draws[j].value = v
+			if at, ok := last[key{x.node, d.name}]; ok {
+				late := &e.list[at.step]
+				x.draws, late.draws = slices.Clone(x.draws), slices.Clone(late.draws)
+				x.draws[j], late.draws[at.draw] = late.draws[at.draw], d
 				delete(last, key{x.node, d.name})
 			}
 		}
@@ -418,7 +408,7 @@ func (e *edit) postpone() {
 			continue
 		}
 		x := e.current.steps[overtook]
-		x.id, x.again, x.at = none, true, e.list[i].at
+		x.id, x.again, x.at, x.draws = none, true, e.list[i].at, nil
 		if e.random.oneIn(2) { // a later message of its kind
 			x.source, x.at = none, 0
 			i -= e.random.intn(max(i-int(overtook), 1))

@@ -67,8 +67,8 @@ func (p *player) earliest(until sim.Time) obligation {
 			offer(syncDeadline, n.syncStart()+p.sync.most, n, 0)
 		}
 	}
-	if !p.loses {
-		for p.oldest < len(p.messages) && !p.messages[p.oldest].inFlight() {
+	if p.hasDeadlines() {
+		for p.oldest < len(p.messages) && !(p.messages[p.oldest].inFlight() && p.hasDeadline(&p.messages[p.oldest])) {
 			p.oldest++
 		}
 		if p.oldest < len(p.messages) {

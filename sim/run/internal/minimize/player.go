@@ -17,7 +17,9 @@ type manner struct {
 	novel  bool // messages that a step did not send before are delivered
 	hasty  bool // the times of steps are ignored
 	usual  bool // no message or sync is faster than usual
-	redraw bool // draws that are not listed are random
+	redraw bool // draws that are not listed are random, and not the seed's
+	lucky  bool // the run may have any streaks
+	lossy  bool // chance loses each message that is not listed, and not only those that it has lost before
 	quit   bool // clients quit once none of their messages is listed any more, and not where the list says so
 	tail   int  // healthy steps at the end
 
@@ -35,6 +37,8 @@ type player struct {
 	manner
 	timing
 	random        random
+	luck          luck
+	evenly        bool      // its walks lack the rule PlausibleSchedules
 	skipsMessages bool      // a message that cannot be lost may be left out for a debt
 	losesRest     bool      // the messages that are in flight after the last step are lost, if they may be
 	faultPrice    int       // of each loss, long delay, and pause that ends
@@ -85,6 +89,7 @@ type player struct {
 type stepFacts struct {
 	record     uint64
 	sentBefore uint64 // step.sent in the list
+	lostBefore uint64 // step.lost in the list
 	last       int32  // of its messages
 }
 
@@ -173,6 +178,7 @@ func (p *player) reset(s Stage) {
 	p.freed, p.entries, p.midStep = none, p.entries[:0], false
 	p.causes, p.deadlines, p.waits = p.causes[:0], p.deadlines[:0], p.waits[:0]
 	p.overtaken, p.overtook, p.owed = p.overtaken[:0], none, 0
+	p.luck.reset()
 	if p.all == nil {
 		p.all = make([]node, len(p.nodes))
 		p.byPlace = make([]*node, 2*len(p.nodes)+2)
@@ -251,10 +257,10 @@ func (p *player) enter(s *step, source int32, cost int) *step {
 	}
 	p.wanted, p.drawn = s.draws, 0
 	p.cost += cost
-	p.out, p.facts = append(p.out, *s), append(p.facts, stepFacts{record: record, sentBefore: s.sent})
+	p.out, p.facts = append(p.out, *s), append(p.facts, stepFacts{record: record, sentBefore: s.sent, lostBefore: s.lost})
 	o := &p.out[id]
 	o.debt, o.overtook, p.overtook = int32(p.debt), p.overtook, none
-	o.id, o.source, o.at, o.draws, o.sent = id, source, p.now(), nil, 0
+	o.id, o.source, o.at, o.draws, o.sent, o.lost = id, source, p.now(), nil, 0, 0
 	return o
 }
 

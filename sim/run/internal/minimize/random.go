@@ -5,12 +5,16 @@ import "math/bits"
 // random is a SplitMix64 generator.
 type random uint64
 
-func (r *random) below(n int64) int64 {
+func (r *random) next() uint64 {
 	*r += 0x9e3779b97f4a7c15
 	x := uint64(*r)
 	x = (x ^ x>>30) * 0xbf58476d1ce4e5b9
 	x = (x ^ x>>27) * 0x94d049bb133111eb
-	v, _ := bits.Mul64(x^x>>31, uint64(n))
+	return x ^ x>>31
+}
+
+func (r *random) below(n int64) int64 {
+	v, _ := bits.Mul64(r.next(), uint64(n))
 	return int64(v)
 }
 

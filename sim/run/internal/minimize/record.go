@@ -13,6 +13,7 @@ type recorder struct {
 	world  *sim.World  // nil before the fault phase
 	limits *limits
 	start  sim.Time
+	luck   luck // of its latencies
 
 	steps   []step
 	records []uint64 // by step
@@ -69,6 +70,14 @@ func (r *recorder) Record(seq uint64, c *sim.Core) {
 			r.sends[key]++
 		}
 		r.origins[seq] = origin{from.step, r.sends[key] - 1}
+		if c.Fate.Gone() && known {
+			r.steps[from.step].lost |= bit(s.typ, c.Peer)
+		}
+		return
+	case sim.KindMiss:
+		if (c.Fate == sim.Corrupted || c.Fate == sim.Cut) && from.step != none {
+			r.steps[from.step].lost |= bit(s.typ, c.Node)
+		}
 		return
 	case sim.KindDeliver:
 		s.kind, s.from, s.nth, s.again = deliver, c.Peer, from.nth, true
@@ -123,14 +132,32 @@ func (r *recorder) injects(s *step) bool {
 	return true
 }
 
-func (r *recorder) Choose(id sim.Identity, o sim.Outcomes, v int64) int64 {
+func (r *recorder) Choose(id sim.Identity, o sim.Outcomes, drawn int64) int64 {
+	v := drawn
 	if r.ofPlan != nil {
-		v = r.ofPlan.Choose(id, o, v)
+		v = r.ofPlan.Choose(id, o, drawn)
 	}
-	if i, ok := r.latest[id.Node]; ok && isDraw(&id, &o) {
-		r.steps[i].draws = append(r.steps[i].draws, draw{name: id.Name, purpose: id.Purpose, value: v})
+	if id.Purpose == sim.ForLatency && r.world != nil {
+		r.noteLatency(&id, sim.Time(v))
+	}
+	i, ok := r.latest[id.Node]
+	if !ok || !isDraw(&id, &o) {
+		return v
+	}
+	r.steps[i].draws = append(r.steps[i].draws, draw{name: id.Name, purpose: id.Purpose, value: v, seeded: v == drawn})
+	if key := (namedValue{id.Name, v}); spreadOf(&o) > 0 {
+		_, seen := r.limits.collided[key]
+		r.limits.collided[key] = seen
 	}
 	return v
+}
+
+func (r *recorder) noteLatency(id *sim.Identity, took sim.Time) {
+	if id.Subject == sim.OfSync {
+		r.luck.noteDuration(ofSyncs(id.Node), took, &r.limits.sync)
+		return
+	}
+	r.luck.noteDuration(seriesKey{topic{id.Name, sim.ForLatency}, id.Node, id.Peer}, took, &r.limits.message)
 }
 
 func (r *recorder) Passes(id sim.Identity) bool {

@@ -21,9 +21,6 @@ type wait struct {
 	armed, step int32 // step is none at the end
 	period      sim.Time
 	fires       bool // in that step
-
-	draw *draw // that the period depends on; may be nil
-	unit int64 // of that draw, in nanoseconds
 }
 
 // timing collects the constraints of a run, and solves them.
@@ -83,9 +80,6 @@ func (p *player) margin() sim.Time { return p.message.least/500 + 20 }
 // With later, no step happens earlier than it has, for nodes that read their clocks.
 func (p *player) retimed(steps []step, later bool) []step {
 	list, margin := slices.Clone(steps), p.margin()
-	for i := range list {
-		list[i].draws = slices.Clone(list[i].draws)
-	}
 	end := int32(len(list))
 	p.times = zeros(p.times, len(list)+1)
 	p.after = slices.Grow(p.after[:0], len(list)+1)[:len(list)+1]
@@ -114,7 +108,7 @@ func (p *player) retimed(steps []step, later bool) []step {
 		b.gap += margin
 		p.impose(b)
 	}
-	p.fitDraws(list)
+	p.markLateTimers(list)
 	for i := range list {
 		list[i].at = p.times[i]
 	}
@@ -171,59 +165,25 @@ func (p *player) orderOperations() {
 	}
 }
 
-// boundWaits adds the constraints of timers, for the whole ranges of their draws. It returns the deadlines that
-// only spare a pause.
+// boundWaits adds the constraints of timers. It returns the deadlines that only spare a pause.
 func (p *player) boundWaits(list []step) (optional []bound) {
-	for i := range p.waits {
-		w := &p.waits[i]
-		least, most := w.period, w.period
-		w.findDraw(list)
-		if w.draw != nil {
-			least += sim.Time((w.draw.lo - w.draw.value) * w.unit)
-			most += sim.Time((w.draw.hi - w.draw.value) * w.unit)
-		}
+	for _, w := range p.waits {
 		switch {
 		case w.step == none:
-			optional = append(optional, bound{int32(len(list)), w.armed, -most})
+			optional = append(optional, bound{int32(len(list)), w.armed, -w.period})
 		case w.fires:
-			p.causes = append(p.causes, bound{w.armed, w.step, least - p.margin()})
-			onTime := bound{w.step, w.armed, -most - p.margin()}
+			p.causes = append(p.causes, bound{w.armed, w.step, w.period - p.margin()})
+			onTime := bound{w.step, w.armed, -w.period - p.margin()}
 			if p.node(list[w.step].node).pauses {
 				optional = append(optional, onTime)
-				onTime.gap = -most - p.most
+				onTime.gap = -w.period - p.most
 			}
 			p.deadlines = append(p.deadlines, onTime)
 		default:
-			p.deadlines = append(p.deadlines, bound{w.step, w.armed, -most})
+			p.deadlines = append(p.deadlines, bound{w.step, w.armed, -w.period})
 		}
 	}
 	return optional
-}
-
-// findDraw guesses which draw a timer's period depends on: one of the same value, or a jitter that its step has drawn.
-func (w *wait) findDraw(list []step) {
-	period, armed := int64(w.period), &list[w.armed]
-	for s := armed; ; s = &list[s.previous] {
-		for i := len(s.draws) - 1; i >= 0; i-- {
-			if d := &s.draws[i]; d.duration && d.value == period {
-				w.draw, w.unit = d, 1
-				return
-			}
-		}
-		if s.previous == none || len(s.draws) > 0 || s.node.IsClient() {
-			break
-		}
-	}
-	for i := range armed.draws {
-		d, unit := &armed.draws[i], int64(1)
-		if !d.duration && d.hi < 1e5 {
-			unit = 1e6
-		}
-		isTime := d.duration || d.hi >= 9 && armed.node.IsServer()
-		if rest := period - d.value*unit; isTime && rest >= 0 && rest%1e5 == 0 && d.lo == 0 && d.hi*unit <= 4*period {
-			w.draw, w.unit = d, unit
-		}
-	}
 }
 
 // impose adds a deadline and delays steps to meet it, unless that is impossible.
@@ -252,25 +212,11 @@ func (p *player) impose(deadline bound) {
 	}
 }
 
-// fitDraws lets each timer that fires be due at the time of its step, and each other one as late as possible.
-func (p *player) fitDraws(list []step) {
-	values := make([]int64, len(p.waits))
-	for i, w := range p.waits {
-		more := int64(p.times[max(w.step, 0)] - p.times[w.armed] - w.period)
-		if w.draw != nil {
-			values[i] = w.draw.hi
-		}
-		if w.draw != nil && w.fires {
-			values[i] = min(values[i], (w.draw.value*w.unit+more)/w.unit)
-			more -= (values[i]-w.draw.value)*w.unit + w.unit - 1
-		}
+// markLateTimers lets the timers wait whose steps now come after they are due.
+func (p *player) markLateTimers(list []step) {
+	for _, w := range p.waits {
 		if w.fires {
-			list[w.step].late = more > 0
-		}
-	}
-	for i, w := range p.waits { // the wait in which a timer fires is its last
-		if w.draw != nil {
-			w.draw.value = values[i]
+			list[w.step].late = p.times[w.step] > p.times[w.armed]+w.period
 		}
 	}
 }

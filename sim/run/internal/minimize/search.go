@@ -6,13 +6,14 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/evidence"
+	"distsim/internal/overrun"
 	"distsim/sim"
 )
 
 // Search looks for a plan of few steps that fails as one with listed faults does. It calls better with each that
 // it finds. Unless it is stopped, they depend only on its arguments.
 func Search(system System, plan faults.Plan, ask *evidence.Minimize, better func(faults.Plan)) evidence.Minimized {
-	s := &search{judge: judge{system: system, ask: ask}, better: better, until: ask.Budget}
+	s := &search{judge: judge{system: system, ask: ask, guard: overrun.Resume(ask.Allowance)}, better: better, until: ask.Budget}
 	s.random, s.harm = random(ask.Salt), map[uint64]int{}
 	s.best.cost, s.pending.cost = unlimited, unlimited
 	converged := true
@@ -21,7 +22,7 @@ func Search(system System, plan faults.Plan, ask *evidence.Minimize, better func
 		s.fewerFaults()
 		s.polish()
 	}
-	return evidence.Minimized{Converged: converged, Runs: s.runs}
+	return evidence.Minimized{Converged: converged, Runs: s.runs, Work: s.spent, Overrun: s.guard.Reason()}
 }
 
 // A search lowers the cost of a failing schedule.
@@ -29,6 +30,8 @@ type search struct {
 	judge
 	better func(faults.Plan)
 	until  uint64 // the work at which the running stage ends
+
+	latencies map[topic]odds // the streaks of those that the failing run has drawn
 
 	first     candidate // from which descents start
 	current   candidate
@@ -53,7 +56,9 @@ const (
 	heat  = 6    // the median of how much worse a change may make a schedule
 )
 
-func (s *search) exhausted() bool { return s.spent >= s.until || s.ask.Stop != nil && s.ask.Stop() }
+func (s *search) exhausted() bool {
+	return s.spent >= s.until || s.ask.Stop != nil && s.ask.Stop() || s.guard.Ends()
+}
 
 func (s *search) totalOf(c *candidate) int { return c.cost + s.rate*c.debt }
 
@@ -66,6 +71,7 @@ func (s *search) begin(plan faults.Plan) bool {
 		return false
 	}
 	s.limits, s.start, s.base = r.limits, r.start, plan
+	s.latencies = r.luck.allowance().streaks
 	s.base.Faults, s.base.Overrides, s.base.Reseed, s.base.MaxChaos = []faults.Entry{}, nil, nil, 0
 	s.how = How{Chooser: func(sim.Chooser) sim.Chooser { return &s.player }, Direct: s.direct, Patience: 1}
 	repeats := func(steps int) bool { return s.repeats(r.steps[:steps], plan.Calm) }
@@ -90,19 +96,33 @@ func (s *search) begin(plan faults.Plan) bool {
 func (s *search) repeats(list []step, wasCalm bool) bool {
 	under := func(calm, skipsMessages bool) bool {
 		s.base.Calm, s.skipsMessages = calm, skipsMessages
-		return s.fails(list, manner{exact: true, limit: unlimited})
+		return s.fails(list, manner{exact: true, lucky: true, limit: unlimited})
 	}
 	s.useWeather(false)
 	switch {
 	case under(true, false):
 	case !wasCalm && under(false, false):
 	case !wasCalm && s.useWeather(true) && under(false, false):
-	case s.loses || !under(wasCalm, true):
+	case !s.hasDeadlines() || !under(wasCalm, true):
 		return false
 	}
+	s.allowLuck()
 	s.restart(s.candidate(), 0)
 	s.consider(s.current)
 	return true
+}
+
+// allowLuck follows the first replay of the failing run.
+func (s *search) allowLuck() {
+	s.tolerated, s.allowed = s.luck.allowance(), s.luck.allowance()
+	for _, x := range s.luck.series {
+		if topic := x.key.topic; topic.purpose == sim.ForLatency {
+			s.allowed.streaks[topic] = s.latencies[topic]
+		}
+	}
+	if s.luck.exceeds(&s.allowed, s.most) {
+		s.debt += 2
+	}
 }
 
 // isTooEarly reports whether a run without faults fails only if its fault phase ends at once, as one with a slow start does.

@@ -46,6 +46,7 @@ type step struct {
 
 	typ   uint64
 	sent  uint64 // a set of the bits of the messages that it has sent
+	lost  uint64 // likewise, of those that chance has lost
 	at    sim.Time
 	key   any // of the timer, or the *fault
 	draws []draw

@@ -144,6 +144,8 @@ func (p *player) deliver(n *node, s *step, i int32, arrival sim.Time) {
 		n.own = slices.DeleteFunc(n.own, func(j int32) bool { return j == i })
 	} else if took := arrival - m.sent; took > p.message.most {
 		p.debt += 1 + times(2*took, p.message.most)
+	} else if p.message.isSkipped(took) {
+		p.debt++
 	}
 	p.noteDelay(m.From, m.To, arrival-m.sent, &p.message)
 	p.noteDelivery(m)
@@ -243,8 +245,13 @@ func (p *player) runSyncEnd(n *node, s *step) {
 func (n *node) syncStart() sim.Time { return max(n.syncs[0].issued, n.freeAt) }
 
 func (p *player) endSync(n *node) {
-	p.noteDelay(uint32(n.id), uint32(n.id), p.now()-n.syncStart(), &p.sync)
-	p.compiler.synced(&n.syncs[0], p.now()-n.syncStart())
+	took := p.now() - n.syncStart()
+	if p.sync.isSkipped(took) {
+		p.debt++
+	}
+	p.luck.noteDuration(ofSyncs(n.id), took, &p.sync)
+	p.noteDelay(uint32(n.id), uint32(n.id), took, &p.sync)
+	p.compiler.synced(&n.syncs[0], took)
 	p.kernel.Handle(&n.syncs[0].Event, false)
 	n.syncs, n.freeAt = slices.Delete(n.syncs, 0, 1), p.now()
 	p.collect()

@@ -4,6 +4,7 @@ import (
 	"distsim/faults"
 	"distsim/internal/evidence"
 	"distsim/internal/schedule"
+	"distsim/internal/semantics"
 	"distsim/sim"
 )
 
@@ -24,6 +25,7 @@ func NewWalker(system System, plan faults.Plan, style schedule.Schedules) *Walke
 	w.how = How{Chooser: func(sim.Chooser) sim.Chooser { return &w.player }, Begin: w.learnLimits, Direct: w.direct}
 	w.walk = walk{player: &w.player, name: style}
 	w.losesRest = true
+	w.evenly = !plan.Rules().Has(semantics.PlausibleSchedules)
 	return w
 }
 
@@ -34,6 +36,11 @@ func (w *Walker) learnLimits(s Stage) {
 	w.limits, w.start = limitsOf(s, w.ask), s.World.Now()
 	w.walk.serverCount = s.World.ServerCount()
 	w.loses = w.loses && w.model.Rounds.Omission
+	w.lossPPM = 0 // omission is a fault
+	if w.evenly { // no time is skipped
+		w.message.dist = sim.Uniform(w.message.dist.Min(), w.message.dist.Max())
+		w.sync.dist = sim.Uniform(w.sync.dist.Min(), w.sync.dist.Max())
+	}
 	w.duplicates = w.duplicates && w.model.DuplicatePPM > 0
 	if essential := w.model.Rounds.Essential; essential != nil {
 		w.walk.essential = essential()
@@ -52,7 +59,7 @@ func (w *Walker) Next() bool {
 func (w *Walker) again() bool {
 	const mostSteps = 6000 // for nodes that keep each other busy
 	w.random = w.seed
-	return w.fails(nil, manner{walk: &w.walk, redraw: true, strictTo: unlimited, limit: mostSteps * stepCost})
+	return w.fails(nil, manner{walk: &w.walk, redraw: true, lucky: w.evenly, strictTo: unlimited, limit: mostSteps * stepCost})
 }
 
 // Compile runs the latest schedule again, and writes its plan. It does so even if the run ends the goroutine.

@@ -142,11 +142,11 @@ func (w *walk) arriveWithStale(i int32) bool {
 	return w.arrive(i)
 }
 
-// arrive delivers a message, unless it is gone or nearly too old for the fault model.
+// arrive delivers a message, unless it is gone, nearly too old for the fault model, or of an age that no latency has.
 func (w *walk) arrive(i int32) bool {
 	m := &w.messages[i]
 	n, again := w.node(sim.NodeID(m.To)), m.taken > 0
-	if !w.open(i, again) || w.now()-m.sent > w.message.most-w.message.most/8 {
+	if !w.open(i, again) || w.now()-m.sent > w.message.most-w.message.most/8 || w.message.isSkipped(w.now()+1-m.sent) {
 		return false
 	}
 	w.runDelivery(n, &step{kind: deliver, node: n.id, id: none, again: again, hold: n == w.stalled}, i)

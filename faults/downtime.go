@@ -1,0 +1,52 @@
+package faults
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"distsim/internal/semantics"
+	"distsim/sim"
+)
+
+// crashedServer is a server that a fault crashes, or 0.
+func crashedServer(f Fault) sim.NodeID {
+	crash, _ := f.(Crash)
+	for _, id := range crash.Target.Known() {
+		if id.IsServer() {
+			return id
+		}
+	}
+	return 0
+}
+
+// AwaitDowntime precedes HealAll. If a crash has lasted less than the least downtime, it heals all other faults, and runs
+// until that time is over. It reports whether the run goes on.
+func (in *Installed) AwaitDowntime(least time.Duration, rules semantics.Rules) bool {
+	w := in.stage.World
+	mayEnd := func(f *inForce) sim.Time { return f.since + sim.Time(least) }
+	isRecent := func(f *inForce) bool { return f.crashed != 0 && !f.stays && w.Now() < mayEnd(f) }
+	first := slices.IndexFunc(in.force, isRecent)
+	if first < 0 {
+		return true
+	}
+	if f := in.force[first]; !rules.Has(semantics.WholeDowntime) {
+		what := fmt.Sprintf("%v restarts after %v, but MinDowntime is %v", f.crashed, time.Duration(w.Now()-f.since), least)
+		w.Internals().State().NoteBroken(semantics.WholeDowntime, what)
+		return true
+	}
+	in.stopStriking()
+	for _, f := range slices.Clone(in.force) {
+		if !isRecent(f) {
+			in.end(f)
+		}
+	}
+	for len(in.force) > 0 {
+		f := in.force[0]
+		if !w.RunUntil(max(w.Now(), mayEnd(f))) {
+			return false
+		}
+		in.end(f)
+	}
+	return true
+}

@@ -1,0 +1,112 @@
+// Package overrun ends a search whose runs cost far more than their records say, as with large states or messages.
+//
+// The budget of a search counts records, so that its result does not depend on the machine. A Guard allows each record
+// several times the time that it usually takes. So it ends only a search that the budget fails to bound.
+package overrun
+
+import (
+	"fmt"
+	"runtime/debug"
+	"runtime/metrics"
+	"slices"
+	"sync"
+	"time"
+
+	"distsim/internal/evidence"
+)
+
+// mostHeap is by how many bytes the live heap may grow. The garbage collector takes as many again.
+const mostHeap = 700 << 20
+
+// perRecord is the time for a record, which usually takes 1 to 3µs. The race detector makes it ten times as slow.
+var perRecord = sync.OnceValue(func() time.Duration {
+	if info, ok := debug.ReadBuildInfo(); ok && slices.Contains(info.Settings, debug.BuildSetting{Key: "-race", Value: "true"}) {
+		return 100 * time.Microsecond
+	}
+	return 10 * time.Microsecond
+})
+
+// A Guard watches one search. A nil Guard never ends it.
+type Guard struct {
+	now  func() time.Time
+	heap func() uint64
+
+	mu       sync.Mutex
+	end      time.Time
+	mostHeap uint64
+	reason   string
+}
+
+// Start begins to watch a search that may take some time beside that for its records.
+func Start(grace time.Duration) *Guard {
+	return Resume(evidence.Allowance{Time: grace, Heap: mostHeap})
+}
+
+// Resume watches a part of a search, which may be in another process. It returns nil for the zero Allowance.
+func Resume(a evidence.Allowance) *Guard { return resume(a, time.Now, liveHeap) }
+
+func resume(a evidence.Allowance, now func() time.Time, heap func() uint64) *Guard {
+	if a == (evidence.Allowance{}) {
+		return nil
+	}
+	return &Guard{now: now, heap: heap, end: now().Add(a.Time), mostHeap: heap() + a.Heap}
+}
+
+func liveHeap() uint64 {
+	sample := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
+	metrics.Read(sample)
+	return sample[0].Value.Uint64()
+}
+
+// Left is the allowance for a part of the search that begins now.
+func (g *Guard) Left() evidence.Allowance {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	return evidence.Allowance{Time: g.end.Sub(g.now()), Heap: g.mostHeap - min(g.heap(), g.mostHeap-1)}
+}
+
+// Count allows the time for some records.
+func (g *Guard) Count(records uint64) {
+	if g == nil {
+		return
+	}
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	g.end = g.end.Add(time.Duration(records) * perRecord())
+}
+
+// End ends the search for the reason that has ended a part of it, if there is one.
+func (g *Guard) End(reason string) {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	if g.reason == "" {
+		g.reason = reason
+	}
+}
+
+// Ends reports whether the search must end. It then always does.
+func (g *Guard) Ends() bool {
+	if g == nil {
+		return false
+	}
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	switch {
+	case g.reason != "":
+	case g.now().After(g.end):
+		g.reason = "the runs are too slow, as with large states, large messages or a busy machine"
+	case g.heap() > g.mostHeap:
+		g.reason = fmt.Sprintf("the process has grown by more than %d MB", mostHeap>>20)
+	}
+	return g.reason != ""
+}
+
+// Reason says why the search has had to end; "" if it has not.
+func (g *Guard) Reason() string {
+	if g == nil {
+		return ""
+	}
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	return g.reason
+}
