@@ -4,6 +4,7 @@
 package analysis
 
 import (
+	"cmp"
 	"time"
 
 	"distsim/faults/shrink"
@@ -20,9 +21,9 @@ type Options struct {
 	// These are as for triage. Search.Stop must not be nil, and ends the search and the ranking.
 	triage.Options
 
-	Stop          func() bool // ends the explanation and the baseline; must not be nil
-	SearchStopped string      // why Search.Stop would have ended the search, for its note
-	LaterStopped  string      // likewise for Stop and the later steps
+	Stop          func() bool   // ends the explanation and the baseline; must not be nil
+	SearchStopped func() string // why Search.Stop would have ended the search, for its note
+	LaterStopped  func() string // likewise for Stop and the later steps
 
 	// Shrunk leaves out the search and the baseline, for a plan that is the result of an earlier search.
 	Shrunk bool
@@ -84,32 +85,40 @@ func Run(s reduce.Subject, failed *run.Result, o Options) (*Result, error) {
 	}
 
 	steps := o.Options
-	steps.Search.Stop = o.Stop
 	steps.Rank = false
+	later := step{}
+	analyze := func() (*triage.Failure, error) {
+		later = begin(failed, grace(o.Search.Budget)/3)
+		steps.Search.Stop = later.stop(o.Stop)
+		return triage.Analyze(later.subject(s), plan, steps)
+	}
 	certify := o.Certify && r.Replaced && !o.Stop()
 	certifyLast := certify && o.Explain && o.RankFirst
 	steps.Certify = certify && !certifyLast
-	r.Failure, err = triage.Analyze(s, plan, steps)
+	r.Failure, err = analyze()
 	if r.Failure == nil {
 		return nil, err
 	}
 	r.Search = found
+	overrun := later.guard.Reason()
 	if err != nil || !o.Explain {
+		r.Unfinished.Baseline(overrun)
 		return r, err
 	}
 	cutShort := o.Stop()
 	// A text that lists every step gains nothing from the unusual ones; see testdata/results/every-step.md.
-	o.Rank = o.Rank && (!r.Why.Account.Whole() || !o.TextOnly || o.Lines)
-	r.rank(s, o)
+	o.Rank = o.Rank && overrun == "" && (!r.Why.Account.Whole() || !o.TextOnly || o.Lines)
+	overrun = cmp.Or(overrun, r.rank(s, o))
 	if certifyLast && !o.Stop() {
 		steps.Explain, steps.Certify = false, true
-		certified, err := triage.Analyze(s, plan, steps)
+		certified, err := analyze()
 		if err != nil {
 			return nil, err
 		}
 		r.Plan = certified.Plan
+		r.Unfinished.Baseline(later.guard.Reason())
 	}
-	r.noteUnfinished(cutShort, o)
+	r.noteUnfinished(cutShort, overrun, o)
 	return r, nil
 }
 
@@ -121,33 +130,46 @@ func (r *Result) search(s reduce.Subject, failed *run.Result, o Options) (shrink
 	if o.Cause != "" {
 		s, failed = cause.Only(s, failed, o.Property, o.Cause)
 	}
+	var search step
 	small, err := o.AroundSearch(func(bounds reduce.Options) (*triage.Failure, error) {
-		return triage.Run(s, failed, triage.Options{Property: o.Property, Search: bounds, Minimize: true})
+		search = begin(failed, grace(bounds.Budget))
+		bounds.Stop = search.stop(bounds.Stop)
+		return triage.Run(search.subject(s), failed, triage.Options{Property: o.Property, Search: bounds, Minimize: true})
 	})
 	if err != nil {
 		return shrink.Found{}, err
 	}
 	found := small.Search
-	r.Unfinished.Search(found, o.SearchStopped)
+	found.Stopped = found.Stopped || search.guard.Reason() != "" // it may have ended only the search for an unpinned plan
+	r.Unfinished.Search(found, search.whyStopped(o.SearchStopped))
 	r.Replaced = !o.OnlyIfSmaller || found.Size() != found.Before
 	return found, nil
 }
 
-// rank adds the unusual steps to the explanation.
-func (r *Result) rank(s reduce.Subject, o Options) {
+// rank adds the unusual steps to the explanation. It returns why its guard has ended that, if it has.
+func (r *Result) rank(s reduce.Subject, o Options) (overrun string) {
 	r.Why.SetUnusual(o.AroundRanking(r.Failure, func() *causes.Unusual {
 		if !o.Rank || o.Search.Stop() {
 			return nil
 		}
-		return triage.Unusual(s, r.Small, o.Options)
+		var ranking step
+		if o.RankElsewhere == nil { // a guard would not see the runs of another process
+			ranking = begin(r.Small, grace(o.Search.Budget)/3)
+		}
+		o.Search.Stop = ranking.stop(o.Search.Stop)
+		defer func() { overrun = ranking.guard.Reason() }()
+		return triage.Unusual(ranking.subject(s), r.Small, o.Options)
 	}))
+	return overrun
 }
 
 // noteUnfinished says why the explanation was cut short, or has no unusual steps.
-func (r *Result) noteUnfinished(cutShort bool, o Options) {
+func (r *Result) noteUnfinished(cutShort bool, overrun string, o Options) {
 	switch {
+	case overrun != "":
+		r.Unfinished.Stopped(overrun)
 	case cutShort || r.Why.Unusual == nil && o.Stop():
-		r.Unfinished.Stopped(o.LaterStopped)
+		r.Unfinished.Stopped(o.LaterStopped())
 	case o.Rank && !r.Small.Guests.Any():
 		r.Unfinished.Ranking(r.Why, o.ExplainBudget)
 	}

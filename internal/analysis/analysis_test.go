@@ -40,10 +40,11 @@ func TestWhatAnInterruptLeaves(t *testing.T) {
 				Property: reduce.Broken(failed.Result, nil), Search: bounds, ExplainBudget: 200_000,
 				Explain: true, Rank: true, Certify: true,
 			},
-			Stop:         stop,
-			LaterStopped: "the user has left",
-			RankFirst:    c.rankFirst,
-			AroundSearch: func(search analysis.Search) (*triage.Failure, error) { return search(bounds) },
+			Stop:          stop,
+			SearchStopped: func() string { return "" },
+			LaterStopped:  func() string { return "the user has left" },
+			RankFirst:     c.rankFirst,
+			AroundSearch:  func(search analysis.Search) (*triage.Failure, error) { return search(bounds) },
 			AroundRanking: func(_ *triage.Failure, rank analysis.Rank) *causes.Unusual {
 				stopped = !c.afterRanking
 				defer func() { stopped = true }()

@@ -37,6 +37,13 @@ func (u *Unfinished) Stopped(why string) {
 	u.note("The explanation and the ranking of unusual steps were cut short: %s.", why)
 }
 
+// Baseline notes why the runs that simctl fixed compares with were cut short, unless that is "".
+func (u *Unfinished) Baseline(why string) {
+	if why != "" {
+		u.note("The baseline for simctl fixed was cut short: %s.", why)
+	}
+}
+
 // Ranking notes a run that was too long to be ranked with a budget.
 func (u *Unfinished) Ranking(why *causes.Explanation, budget uint64) {
 	const million = 1_000_000

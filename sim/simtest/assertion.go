@@ -2,8 +2,6 @@ package simtest
 
 import (
 	"errors"
-	"reflect"
-	"sync"
 	"testing"
 
 	"distsim/checker"
@@ -87,37 +85,6 @@ func (a *assertions) TakeBack() (failed bool) {
 	}
 	a.failed = a.failed || failed
 	return failed
-}
-
-// forgetFailure clears the flag of a failed test, and reports whether it could. Package testing has no other way to
-// notice a second call of t.Error.
-func forgetFailure(t testing.TB) bool {
-	mu, failed := privateField[sync.RWMutex](t, "mu"), privateField[bool](t, "failed")
-	if mu == nil || failed == nil {
-		return false
-	}
-	mu.Lock()
-	defer mu.Unlock()
-	*failed = false
-	return true
-}
-
-// privateField follows the names of fields from a pointer to a struct; nil if they do not lead to a V.
-func privateField[V any](from any, names ...string) *V {
-	v := reflect.ValueOf(from)
-	for _, name := range names {
-		for v.Kind() == reflect.Pointer || v.Kind() == reflect.Interface {
-			v = v.Elem()
-		}
-		if v.Kind() != reflect.Struct {
-			return nil
-		}
-		v = v.FieldByName(name)
-	}
-	if !v.CanAddr() || v.Type() != reflect.TypeFor[V]() {
-		return nil
-	}
-	return (*V)(v.Addr().UnsafePointer())
 }
 
 // apart calls f in a goroutine of its own, and reports whether the test has ended that, as t.Fatal does. A panic with

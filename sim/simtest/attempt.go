@@ -109,6 +109,9 @@ func (r *runner) execute(t testing.TB, a attempt, opt run.Options) (tr *trial, e
 	if asserts.failed && !asserted && err == nil && !tr.failed() {
 		err = errUnconfirmed
 	}
+	if asserts.failed && testingFits() != nil {
+		err = testingFits()
+	}
 	if skipped {
 		err = errSkipped
 	}
@@ -126,7 +129,11 @@ func (r *runner) report(t testing.TB, o *Outcome, a attempt) {
 	if a.tell == nil {
 		a.tell = func(o *Outcome) string { return r.withSmall(t, o, "") }
 	}
+	var text string
+	interrupts.hold()
+	defer interrupts.release(func() { sayLast(t, text) })
 	told := a.tell(o) // which may find out why it failed
 	r.reported(o)
-	errorf(t, "%s%s%s", o.report(a.whole), told, r.knownNote(o))
+	text = o.report(a.whole) + told + r.knownNote(o)
+	errorf(t, "%s", text)
 }

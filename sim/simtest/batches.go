@@ -3,8 +3,6 @@ package simtest
 import (
 	"flag"
 	"fmt"
-	"log"
-	"math/bits"
 	"os"
 	"strings"
 	"testing"
@@ -64,12 +62,11 @@ func (b *batches) hasAllRuns() bool {
 
 // prepare reports whether the property is to run for this call.
 func (b *batches) prepare(t *rapid.T) bool {
-	listed := privateField[[]uint64](t, "s", "buf") != nil
-	recorded := isSet[bool](t, "s", "persist")
+	listed := listedInput(t) != nil
+	recorded := isRecorded(t)
 	switch {
 	case listed && b.shrinking:
-		reported := isSet[bool](t, "tbLog") || isSet[*log.Logger](t, "rawLog")
-		return recorded || reported || b.hasTimeToShrink()
+		return recorded || isLogged(t) || b.hasTimeToShrink()
 	case listed: // a fail file
 		return b.earlier == 0
 	case recorded: // rapid repeats the check that has failed
@@ -81,7 +78,7 @@ func (b *batches) prepare(t *rapid.T) bool {
 		b.checks++
 	}
 	if b.continuesSeed() {
-		b.search.abortOn(reseed(t, b.seed))
+		reseed(t, b.seed)
 	}
 	return true
 }
@@ -116,31 +113,4 @@ func (b *batches) Errorf(format string, args ...any) {
 		text = seedFlag.ReplaceAllString(text, fmt.Sprint("-rapid.seed=", b.seed))
 	}
 	errorf(b.T, "%s", text)
-}
-
-// isSet reports whether a private field exists and is not zero.
-func isSet[V comparable](t *rapid.T, path ...string) bool {
-	var zero V
-	field := privateField[V](t, path...)
-	return field != nil && *field != zero
-}
-
-// reseed gives a check the random numbers of a seed. rapid uses Bob Jenkins's small fast generator, JSF64.
-func reseed(t *rapid.T, seed uint64) error {
-	a, b, c, d := uint64(0xf1ea5eed), seed, seed, seed
-	for range 20 {
-		e := a - bits.RotateLeft64(b, 7)
-		a = b ^ bits.RotateLeft64(c, 13)
-		b = c + bits.RotateLeft64(d, 37)
-		c = d + e
-		d = e + a
-	}
-	for i, word := range []uint64{a, b, c, d} {
-		field := privateField[uint64](t, "s", "ctx", "abcd"[i:i+1])
-		if field == nil {
-			return fmt.Errorf("with this version of rapid, -rapid.seed needs a number of checks; add -rapid.checks=%d", standardSeeds)
-		}
-		*field = word
-	}
-	return nil
 }

@@ -1,7 +1,6 @@
 package simtest
 
 import (
-	"flag"
 	"fmt"
 	"os"
 	"testing"
@@ -58,7 +57,7 @@ func (h *search) plans(t testing.TB) *rapid.Generator[faults.Plan] {
 // a full list at once, and would spend seconds on values that the seed replaces anyway.
 func dropList(t *rapid.T, seed uint64) {
 	const emptyList = 3 // draws: its end, and two for its own seed
-	input := privateField[[]uint64](t, "s", "buf")
+	input := listedInput(t)
 	if input == nil || len(*input) <= emptyList+seedBits {
 		return
 	}
@@ -124,6 +123,12 @@ func (h *search) check(t *testing.T, property func(*rapid.T)) {
 // drawPlans lets rapid check a property, and reports the failure that it has shrunk.
 func (h *search) drawPlans(t *testing.T, property func(*rapid.T)) {
 	t.Helper()
+	defer func() {
+		if h.secured {
+			h.secured = false
+			interrupts.release(func() {})
+		}
+	}()
 	passed := t.Run("plans", func(t *testing.T) { // apart, for rapid ends the test that it fails
 		t.Helper()
 		h.t = t
@@ -142,6 +147,7 @@ func (h *search) drawPlans(t *testing.T, property func(*rapid.T)) {
 	})
 	must(t, h.aborted)
 	if h.failing != nil {
+		h.dropProvisional()
 		h.reportFailure(t, h.failing, func(o *Outcome, note string) string { return h.withSmall(t, o, note) })
 	}
 	if !passed && !h.hunt.Stopped() {
@@ -188,9 +194,4 @@ func shrinkBudget(o order) time.Duration {
 		return max(d, 0)
 	}
 	return o.shrink
-}
-
-// rapidFlag is the value of one of rapid's flags.
-func rapidFlag[V any](name string) V {
-	return flag.Lookup("rapid." + name).Value.(flag.Getter).Get().(V)
 }

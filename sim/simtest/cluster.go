@@ -1,7 +1,6 @@
 package simtest
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
@@ -268,5 +267,5 @@ func (c *Cluster[Op]) noteAssertion(bits []uint64) {
 
 // isFailure is false for the panics with which rapid skips a check, and a Cluster ends one.
 func isFailure(signal any) bool {
-	return signal != nil && signal != enough{} && fmt.Sprintf("%T", signal) != "rapid.invalidData"
+	return signal != nil && signal != enough{} && !isSkip(signal)
 }

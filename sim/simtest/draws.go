@@ -42,15 +42,6 @@ func digestOf(plan faults.Plan) string {
 	return fmt.Sprintf("%.8x", sha256.Sum256([]byte(all)))
 }
 
-// bitsLeft are those that rapid has not drawn yet. It has a list of them when it shrinks or repeats a check, and
-// offers no other access to that.
-func bitsLeft(t *rapid.T) []uint64 {
-	if bits := privateField[[]uint64](t, "s", "buf"); bits != nil {
-		return slices.Clone(*bits)
-	}
-	return nil
-}
-
 // acted is what the actions have done with some bits.
 type acted struct {
 	plan    faults.Plan

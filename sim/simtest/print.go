@@ -51,3 +51,10 @@ func must(t T, err error) {
 		fatalf(t, "simtest: %v", err)
 	}
 }
+
+// sayLast prints the error of a test whose process is about to end. Without -v, go test would keep it until the test is over.
+func sayLast(t testing.TB, text string) {
+	if !testing.Verbose() {
+		fmt.Print(printable("\n--- FAIL: %s\n%s", t.Name(), indented("    ", text)))
+	}
+}

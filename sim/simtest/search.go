@@ -2,6 +2,7 @@ package simtest
 
 import (
 	"fmt"
+	"os"
 	"slices"
 	"testing"
 	"time"
@@ -9,6 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"distsim/faults"
+	"distsim/internal/analysis"
 	"distsim/internal/cause"
 	"distsim/internal/hunt"
 	"distsim/sim"
@@ -24,10 +26,15 @@ type search struct {
 
 	// From the first failure on, rapid shrinks.
 	broken  string              // what failed first, which shrinking holds on to
+	anomaly string              // that a user's checker has given it
 	outside bool                // its plan was outside the fault model
 	failing *failure            // the latest case that broke it, which at the end is the smallest
 	known   map[string]*failure // by the name of the case, as rapid asks again; nil: it passed
 	final   *failure            // it cannot be repeated, as it hangs or has failed the test, so there are no further runs
+
+	// The first failure, if rapid has drawn more than its seed.
+	provisional string // the file that has its plan until it is reported
+	secured     bool   // Ctrl-C waits for its report
 
 	aborted  error // see abortOn
 	violated bool  // the latest run has a violation, if only a known one
@@ -46,6 +53,7 @@ type failure struct {
 // newSearch must be called on the test's own goroutine.
 func newSearch(t testing.TB, cfg Config, build func(w *sim.World)) *search {
 	t.Helper()
+	must(t, rapidFits())
 	r := newRunner(t, cfg, func(_ testing.TB, w *sim.World) { add(build, w) })
 	r.order.shrink, r.sample = shrinkBudget(r.order), true
 	return &search{runner: r, t: t, known: map[string]*failure{}}
@@ -91,7 +99,7 @@ func (h *search) run(t T, plan faults.Plan) *failure {
 	t.Helper()
 	h.violated = false
 	switch {
-	case h.final != nil:
+	case h.final != nil, h.secured && interrupts.came():
 		return nil
 	case h.broken != "" || h.failing != nil:
 		return h.runSmaller(plan)
@@ -108,7 +116,45 @@ func (h *search) run(t T, plan faults.Plan) *failure {
 		return nil
 	}
 	h.broken, h.outside = o.Findings[0].kind(), o.Result.OutsideModel != nil
-	return h.failureOf(plan, o)
+	h.anomaly = ownAnomaly(o, h.broken)
+	f := h.failureOf(plan, o)
+	if h.draw != nil && h.final == nil && (h.cfg.input != nil || !f.generated) {
+		h.secure(o)
+	}
+	return f
+}
+
+// secure keeps the first failure from being lost while rapid shrinks it.
+func (h *search) secure(o *Outcome) {
+	interrupts.hold()
+	h.secured = true
+	plan := h.planOf(o)
+	file := h.site.fileFor(plan)
+	if !exists(file) {
+		if _, err := h.site.keep(plan); err != nil {
+			return
+		}
+		h.provisional = file
+	}
+	h.sayAtOnce(h.t, o, file)
+}
+
+// dropProvisional precedes the report, which saves the plan that rapid has arrived at.
+func (h *search) dropProvisional() {
+	if h.provisional != "" {
+		os.Remove(h.provisional)
+		h.provisional = ""
+	}
+}
+
+// ownAnomaly is the one that a user's checker has given to a kind of finding, or "".
+func ownAnomaly(o *Outcome, kind string) string {
+	for _, f := range o.Result.Findings {
+		if (Finding{Property: f.Property, Verdict: f.Verdict}).kind() == kind {
+			return f.Evidence.OwnAnomaly
+		}
+	}
+	return ""
 }
 
 func (h *search) failureOf(plan faults.Plan, o *Outcome) *failure {
@@ -135,7 +181,7 @@ func (h *search) runSmaller(plan faults.Plan) *failure {
 	}
 	f := h.failureOf(plan, o)
 	outside := o.Result.OutsideModel != nil && !h.outside // correct code may fail there too
-	if _, same := h.symptomIn(o); outside || !same {
+	if _, same := h.symptomIn(o); outside || !same || ownAnomaly(o, h.broken) != h.anomaly {
 		return nil
 	}
 	return f
@@ -170,8 +216,8 @@ func (h *search) reduced(t testing.TB, f *failure, budget, limit time.Duration) 
 			return
 		}
 		end := time.Now().Add(limit)
-		search := reduce.Options{Budget: work(budget), Stop: func() bool { return time.Now().After(end) }}
-		subject := h.subject(t)
+		subject, stop := analysis.Bounded(h.subject(t), failed, func() bool { return interrupts.came() || time.Now().After(end) })
+		search := reduce.Options{Budget: work(budget), Stop: stop}
 		if h.hunt.MustKeep() {
 			subject, failed = cause.Only(subject, failed, s.Property, s.Narrow)
 		}

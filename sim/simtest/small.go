@@ -132,12 +132,21 @@ func (r *runner) analyze(t testing.TB, o *Outcome, file string, budget time.Dura
 	if !o.mayRerun() {
 		return
 	}
+	shrinks := file != "" && budget > 0 && (!o.Result.Guests.Any() || !o.hangsForGood())
+	if shrinks && !shrunk.Name.MatchString(file) {
+		r.sayAtOnce(t, o, file)
+	}
 	apart(func() {
 		o.modified = run.ModifiedMessage(o.Result, func(opt run.Options) (*run.Result, error) { return r.candidate(t, o.Plan, opt) })
-		if file != "" && budget > 0 && (!o.Result.Guests.Any() || !o.hangsForGood()) {
+		if shrinks {
 			o.small = r.small(t, o, file, budget)
 		}
 	})
+}
+
+// sayAtOnce names a failure before it is shrunk. go test prints its report only at the end of the test, which may not come.
+func (r *runner) sayAtOnce(t testing.TB, o *Outcome, file string) {
+	fmt.Print(printable("simtest: %s: %s; shrinking %s\n", t.Name(), o.Findings[0].head(), r.site.fromRoot(file)))
 }
 
 // mayRerun reports whether further runs can say more about a failure.
@@ -178,7 +187,6 @@ var errTestFailed = errors.New("the test failed while its run was shrunk")
 
 // steps are the budgets and deadlines for the analysis of a failed run.
 func (r *runner) steps(t testing.TB, o *Outcome, budget time.Duration, isShrunk bool) analysis.Options {
-	const tooLong = "go test's timeout was near; raise its -timeout flag"
 	shrink, later := r.budgets(o.Result, budget)
 	late := deadline(t)
 	failedBefore := t.Failed()
@@ -198,8 +206,8 @@ func (r *runner) steps(t testing.TB, o *Outcome, budget time.Duration, isShrunk 
 			Explain: true, TextOnly: true, Rank: true, Certify: true,
 		},
 		Stop:          func() bool { return late() },
-		SearchStopped: tooLong,
-		LaterStopped:  tooLong,
+		SearchStopped: whyStopped,
+		LaterStopped:  whyStopped,
 		Shrunk:        isShrunk,
 		OnlyIfSmaller: true,
 		Cause:         r.mustKeep(o),
@@ -219,10 +227,17 @@ func (r *runner) steps(t testing.TB, o *Outcome, budget time.Duration, isShrunk 
 	}
 }
 
-// deadline reports when a step must end in time for go test's timeout. No other limit reads a clock.
+// deadline reports when a step must end: for Ctrl-C, or in time for go test's timeout.
 func deadline(t testing.TB) (passed func() bool) {
 	end := time.Now().Add(timeoutShare(t))
-	return func() bool { return time.Now().After(end) }
+	return func() bool { return interrupts.came() || time.Now().After(end) }
+}
+
+func whyStopped() string {
+	if interrupts.came() {
+		return "the test was interrupted"
+	}
+	return "go test's timeout was near; raise its -timeout flag"
 }
 
 // unfinished is the lines about what an analysis has left undone, and the command that goes on from the plan in a file.

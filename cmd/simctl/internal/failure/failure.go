@@ -144,8 +144,8 @@ func (r *Report) steps(ctx context.Context) analysis.Options {
 	o := analysis.Options{
 		Options:       triage.Options{Property: asked.Property, Search: asked.Search, Certify: asked.Out != nil},
 		Stop:          asked.Search.Stop,
-		SearchStopped: "it was interrupted",
-		LaterStopped:  "they were interrupted",
+		SearchStopped: func() string { return "it was interrupted" },
+		LaterStopped:  func() string { return "they were interrupted" },
 		RankFirst:     true,
 		Cause:         asked.Cause,
 		AroundSearch: func(search analysis.Search) (small *triage.Failure, err error) {

@@ -1,0 +1,42 @@
+package analysis
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"distsim/faults"
+	"distsim/scenarios"
+	"distsim/sim/run/causes"
+	"distsim/sim/run/reduce"
+	"distsim/sim/run/triage"
+)
+
+func TestAnOverrunKeepsTheFailureAndSaysWhy(t *testing.T) {
+	defer func(usual func(uint64) time.Duration) { grace = usual }(grace)
+	grace = func(uint64) time.Duration { return -time.Hour }
+	s, _ := scenarios.Find(scenarios.All(), "even-cluster")
+	failed, err := s.Run(faults.Plan{Version: faults.Version, Seed: 1}, scenarios.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	never := func() bool { return false }
+	bounds := reduce.Options{Stop: never}
+	r, err := Run(s.Subject(), failed.Result, Options{
+		Options:       triage.Options{Property: reduce.Broken(failed.Result, nil), Search: bounds, Explain: true},
+		Stop:          never,
+		AroundSearch:  func(search Search) (*triage.Failure, error) { return search(bounds) },
+		AroundRanking: func(_ *triage.Failure, rank Rank) *causes.Unusual { return rank() },
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	other := func(note string) bool { return !strings.Contains(note, "cut short: the runs are too slow") }
+	if notes := r.Unfinished.Notes; len(notes) != 2 || slices.ContainsFunc(notes, other) {
+		t.Errorf("got the notes %q, want that reason for the search and for the explanation", notes)
+	}
+	if !r.Small.Verdict().Broken() || r.Search.Runs > 20 {
+		t.Errorf("got %v after %d runs, want the failure after a few", r.Small.Verdict(), r.Search.Runs)
+	}
+}

@@ -1,0 +1,53 @@
+//go:build unix
+
+package simtest
+
+import (
+	"os"
+	"runtime"
+	"slices"
+	"strings"
+	"syscall"
+	"testing"
+
+	"pgregory.net/rapid"
+
+	"distsim/sim"
+)
+
+// interrupting is a build function that presses Ctrl-C at some call, which must be during shrinking.
+func interrupting(at int) func(*testing.T, *sim.World) {
+	builds := 0
+	return func(t *testing.T, w *sim.World) {
+		if builds++; builds == at {
+			syscall.Kill(os.Getpid(), syscall.SIGINT)
+			for !interrupts.came() {
+				runtime.Gosched()
+			}
+		}
+		serve(forgetful)(t, w)
+	}
+}
+
+func init() {
+	systems["interrupted"] = system{cfg: bolt(), build: interrupting(60)}
+	properties["interrupted with inputs"] = func(t *testing.T) {
+		build := interrupting(8)
+		CheckWith(t, bolt(), rapid.Int(), func(w *sim.World, _ int) { build(t, w) })
+	}
+}
+
+func TestCtrlCKeepsTheViolationAndTheBestPlan(t *testing.T) {
+	for system, suffix := range map[string]string{"interrupted": "-small.yaml", "interrupted with inputs": ".yaml"} {
+		m := newModule(t)
+		m.flags = []string{"-test.v=false"}
+		output := m.fails(t, system, "", "linearizable violated at", "; shrinking store/testdata/sim/TestInChild/seed-",
+			"replay: ", "Shrinking was cut short: the test was interrupted.", "continue: ")
+		if !slices.ContainsFunc(m.plans(t), func(name string) bool { return strings.HasSuffix(name, suffix) }) {
+			t.Errorf("%s: no plan among %v ends with %s", system, m.plans(t), suffix)
+		}
+		if strings.HasSuffix(output, "\nFAIL\n") {
+			t.Errorf("%s: the tests went on after Ctrl-C:\n%s", system, output)
+		}
+	}
+}

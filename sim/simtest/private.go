@@ -1,0 +1,211 @@
+package simtest
+
+import (
+	"flag"
+	"fmt"
+	"log"
+	"math/bits"
+	"reflect"
+	"runtime"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"pgregory.net/rapid"
+)
+
+// This file has all that simtest knows about the private state of rapid and of package testing. The user's go.mod
+// chooses their versions, so each assumption is checked before a verdict can rest on it.
+
+// rapidVersion is one that works.
+const rapidVersion = "v1.3.0"
+
+// The paths of private fields, from a *rapid.T or a *testing.T.
+var (
+	inputField    = "s.buf"     // the bits that are left, unless they are random
+	recordsField  = "s.persist" // whether the bits are recorded
+	randomField   = "s.ctx"     // the generator of random bits, with the words a to d
+	logsField     = "tbLog"
+	loggerField   = "rawLog"
+	testLockField = "mu"
+	failedField   = "failed"
+)
+
+// skipType is that of the panic with which rapid skips a check.
+var skipType = "rapid.invalidData"
+
+// privateField follows a path from a pointer to a struct; nil if that does not lead to a V.
+func privateField[V any](from any, path string) *V {
+	v := reflect.ValueOf(from)
+	for name := range strings.SplitSeq(path, ".") {
+		for v.Kind() == reflect.Pointer || v.Kind() == reflect.Interface {
+			v = v.Elem()
+		}
+		if v.Kind() != reflect.Struct {
+			return nil
+		}
+		v = v.FieldByName(name)
+	}
+	if !v.CanAddr() || v.Type() != reflect.TypeFor[V]() {
+		return nil
+	}
+	return (*V)(v.Addr().UnsafePointer())
+}
+
+// listedInput points to the bits that rapid has not drawn yet. It is nil for random ones: rapid has a list only for a
+// fail file, and when it shrinks or reports a check.
+func listedInput(t *rapid.T) *[]uint64 { return privateField[[]uint64](t, inputField) }
+
+// bitsLeft is a copy of those bits, or nil.
+func bitsLeft(t *rapid.T) []uint64 {
+	if input := listedInput(t); input != nil {
+		return slices.Clone(*input)
+	}
+	return nil
+}
+
+// isRecorded reports whether rapid keeps the bits of a check, as it does to shrink it.
+func isRecorded(t *rapid.T) bool { return *privateField[bool](t, recordsField) }
+
+// isLogged reports whether rapid prints the draws of a check.
+func isLogged(t *rapid.T) bool {
+	return *privateField[bool](t, logsField) || *privateField[*log.Logger](t, loggerField) != nil
+}
+
+// isSkip reports whether a panic is the one with which rapid skips a check.
+func isSkip(signal any) bool { return fmt.Sprintf("%T", signal) == skipType }
+
+// reseed gives a check the random numbers of a seed. rapid uses Bob Jenkins's small fast generator, JSF64.
+func reseed(t *rapid.T, seed uint64) {
+	a, b, c, d := uint64(0xf1ea5eed), seed, seed, seed
+	for range 20 {
+		e := a - bits.RotateLeft64(b, 7)
+		a = b ^ bits.RotateLeft64(c, 13)
+		b = c + bits.RotateLeft64(d, 37)
+		c = d + e
+		d = e + a
+	}
+	for i, word := range []uint64{a, b, c, d} {
+		if field := privateField[uint64](t, randomField+"."+"abcd"[i:i+1]); field != nil {
+			*field = word
+		}
+	}
+}
+
+// rapidFlag is the value of one of rapid's flags.
+func rapidFlag[V any](name string) V {
+	v, _ := lookUpFlag[V](name)
+	return v
+}
+
+func lookUpFlag[V any](name string) (v V, ok bool) {
+	if f := flag.Lookup("rapid." + name); f != nil {
+		if getter, is := f.Value.(flag.Getter); is {
+			v, ok = getter.Get().(V)
+		}
+	}
+	return v, ok
+}
+
+// forgetFailure clears the flag of a failed test, and reports whether it could. Package testing has no other way to
+// notice a second call of t.Error.
+func forgetFailure(t testing.TB) bool {
+	mu, failed := privateField[sync.RWMutex](t, testLockField), privateField[bool](t, failedField)
+	if mu == nil || failed == nil {
+		return false
+	}
+	mu.Lock()
+	defer mu.Unlock()
+	*failed = false
+	return true
+}
+
+// These return an error if an assumption does not hold.
+var (
+	rapidFits   = sync.OnceValue(checkRapid)
+	testingFits = sync.OnceValue(checkTesting)
+)
+
+func checkTesting() error {
+	t := new(testing.T)
+	t.Fail()
+	if forgetFailure(t) && !t.Failed() {
+		return nil
+	}
+	return fmt.Errorf("t.Error or t.Fatal was called in a random schedule, which simtest cannot take back with %s. "+
+		"Use the version of Go in distsim's go.mod, or sim.Assert in place of t.Error", runtime.Version())
+}
+
+func checkRapid() error {
+	for _, check := range []func() string{checkFlags, checkListedInput, checkRandomInput} {
+		if changed := check(); changed != "" {
+			return fmt.Errorf("this version of rapid has changed %s, on which simtest relies. Use a version that works: go get pgregory.net/rapid@%s",
+				changed, rapidVersion)
+		}
+	}
+	return nil
+}
+
+// The following return what has changed, or "".
+
+func checkFlags() string {
+	_, checks := lookUpFlag[int]("checks")
+	_, seed := lookUpFlag[uint64]("seed")
+	_, shrinks := lookUpFlag[time.Duration]("shrinktime")
+	if !checks || !seed || !shrinks {
+		return "its flags"
+	}
+	return ""
+}
+
+// checkListedInput gives rapid two known words, and draws one.
+func checkListedInput() (changed string) {
+	changed = "rapid.MakeFuzz"
+	own := rapid.Custom(func(t *rapid.T) bool { // a generator has a T of its own, which logs nothing
+		rapid.Bool().Draw(t, "bit")
+		changed = changedField(t)
+		if !slices.Equal(bitsLeft(t), []uint64{7}) {
+			changed = "its private field " + inputField
+		}
+		return true
+	})
+	rapid.MakeFuzz(func(t *rapid.T) {
+		defer func() {
+			if !isSkip(recover()) {
+				changed = "its private type " + skipType
+			}
+		}()
+		own.Draw(t, "fields")
+		t.SkipNow()
+	})(new(testing.T), []byte{0: 1, 8: 7, 15: 0})
+	return changed
+}
+
+func changedField(t *rapid.T) string {
+	switch {
+	case privateField[bool](t, recordsField) == nil:
+		return "its private field " + recordsField
+	case privateField[bool](t, logsField) == nil:
+		return "its private field " + logsField
+	case privateField[*log.Logger](t, loggerField) == nil:
+		return "its private field " + loggerField
+	}
+	return ""
+}
+
+// checkRandomInput compares the numbers of a seed with those that reseed gives.
+func checkRandomInput() (changed string) {
+	const seed = 42
+	numbers := rapid.SliceOfN(rapid.Uint64(), 8, 8)
+	got := rapid.Custom(func(t *rapid.T) []uint64 {
+		changed = changedField(t)
+		reseed(t, seed)
+		return numbers.Draw(t, "numbers")
+	}).Example(1)
+	if changed == "" && !slices.Equal(got, numbers.Example(seed)) {
+		return "its private field " + randomField
+	}
+	return changed
+}
