@@ -2,22 +2,28 @@ version: 1
 scenario: raft
 params: {nodes: 5, clients: 1, keys: 1, ops: 200, partial: true, reads: index, prevote: false, checkquorum: false, handover: 0s, batch: 1, window: 0, snapshots: 0, chunk: 65536, trailing: 0, changes: any, every: 30ms, mix: appends, pace: sparse, scale: 1}
 seed: 1
-semantics: 5
-min_chaos: 479.797671ms
+semantics: 6
+min_chaos: 455.127469ms
 calm: true
 faults:
   - pause: {target: n1} # after step 26
-    at: 245.309789ms
-    for: 234.487882ms
+    at: 267.092249ms
+    for: 188.03522ms
 overrides:
   - draw: {node: n1, kind: "raft/election timeout", k: 1} # at the start
-    value: 151.309789ms
-  - draw: {node: n4, kind: "raft/election timeout", k: 2} # in step 28
-    value: 290ms
+    value: 173.088209ms
+  - draw: {node: n3, kind: "raft/election timeout", k: 1} # at the start
+    value: 243.527139ms
+  - sync: {node: n1, file: raft/log, k: 1} # in step 1
+    latency: 500µs
+  - sync: {node: n1, file: directory, k: 1} # in step 1
+    latency: 500µs
+  - sync: {node: n3, file: raft/log, k: 1} # in step 3
+    latency: 500µs
+  - sync: {node: n3, file: directory, k: 1} # in step 3
+    latency: 500µs
   - draw: {node: n1, kind: member, k: 2} # in step 22
     value: 2
-  - draw: {node: n1, kind: learner, k: 2} # in step 22
-    value: 1
   - draw: {node: n1, kind: learner, k: 3} # in step 22
     value: 1
   - sync: {node: n3, file: raft/log, k: 4} # in step 29
@@ -33,11 +39,11 @@ overrides:
   - message: {from: n1, to: n2, type: raft/raft.VoteRequest, k: 1} # sent in step 1
     lost: true
   - message: {from: n1, to: n3, type: raft/raft.VoteRequest, k: 1} # step 3; sent in step 1
-    latency: 1ms
+    latency: 1.00202ms
   - message: {from: n3, to: n1, type: raft/raft.VoteReply, k: 1} # step 5; sent in step 3
-    latency: 1ms
+    latency: 1.00202ms
   - message: {from: n1, to: n3, type: raft/raft.Append, k: 2} # step 14; sent in step 13
-    latency: 1ms
+    latency: 1.00202ms
   - message: {from: n1, to: n5, type: raft/raft.Append, k: 1} # sent in step 13
     lost: true
   - message: {from: n1, to: n4, type: raft/raft.Append, k: 1} # sent in step 13
@@ -52,16 +58,18 @@ overrides:
     lost: true
   - message: {from: n1, to: n5, type: raft/raft.Append, k: 3} # sent in step 22
     lost: true
+  - message: {from: n1, to: n3, type: raft/raft.Append, k: 4} # sent in step 22
+    lost: true
   - message: {from: n3, to: n5, type: raft/raft.VoteRequest, k: 1} # step 31; sent in step 29
-    latency: 1ms
+    latency: 1.00202ms
   - message: {from: n3, to: n4, type: raft/raft.VoteRequest, k: 1} # step 32; sent in step 29
-    latency: 1.000001ms
+    latency: 1.002021ms
   - message: {from: n5, to: n3, type: raft/raft.VoteReply, k: 1} # step 35; sent in step 31
-    latency: 1ms
+    latency: 1.00202ms
   - message: {from: n4, to: n3, type: raft/raft.VoteReply, k: 1} # step 36; sent in step 32
-    latency: 1ms
+    latency: 1.004039ms
 workload: []
-expect: {verdict: violated, properties: {raft.leader-completeness: violated}, causes: ["raft.leader-completeness: … leads term … without entry …, which … committed in term …"], near: {broken: 7, of: 100, distinct: true}, original: found.yaml, hash: 5c4015a6753fbd55, build: merged.exe, plan: 28cd0135b3b06afb}
+expect: {verdict: violated, properties: {raft.leader-completeness: violated}, causes: ["raft.leader-completeness: … leads term … without entry …, which … committed in term …"], near: {broken: 7, of: 100, distinct: true}, original: found.yaml, hash: 9810a376c201f2c5, build: merged.exe, plan: e10434c0f7aec0f2}
 unpinned: # another run with this failure, for regression tests and simctl fixed
   params: {nodes: 5, clients: 1, keys: 1, ops: 200, partial: true, reads: index, prevote: false, checkquorum: false, handover: 0s, batch: 1, window: 0, snapshots: 0, chunk: 65536, trailing: 0, changes: any, every: 30ms, mix: appends, pace: sparse, scale: 1}
   seed: 1

@@ -2,8 +2,8 @@ version: 1
 scenario: raft
 params: {nodes: 1, clients: 1, keys: 1, ops: 200, partial: false, reads: index, prevote: false, checkquorum: false, handover: 0s, batch: 8, window: 0, snapshots: 3, chunk: 64, trailing: 0, changes: none, every: 200ms, mix: rare-writes, pace: pauses, scale: 1}
 seed: 7
-semantics: 5
-min_chaos: 154.741593ms
+semantics: 6
+min_chaos: 263.12268ms
 calm: true
 faults: []
 overrides:
@@ -11,7 +11,7 @@ overrides:
     lost: true
 workload:
   - {op: c1#1, get: {key: k1}, at: 0s}
-expect: {verdict: violated, properties: {raft.commit-on-disk: violated, raft.match-is-true: violated}, causes: ["raft.commit-on-disk: … committed entry … of term …, which is on … of … disks", "raft.match-is-true: … counts entries that … has not persisted"], near: {broken: 100, of: 100, distinct: true}, original: found.yaml, hash: f8d1fa8a8dc5b553, build: merged.exe, plan: 50aeb691227fb5ba}
+expect: {verdict: violated, properties: {raft.commit-on-disk: violated, raft.match-is-true: violated}, causes: ["raft.commit-on-disk: … committed entry … of term …, which is on … of … disks", "raft.match-is-true: … counts entries that … has not persisted"], near: {broken: 100, of: 100, distinct: true}, original: found.yaml, hash: f8d1fa8a8dc5b553, build: merged.exe, plan: 540facabed16409a}
 unpinned: # another run with this failure, for regression tests and simctl fixed
   params: {nodes: 1, clients: 1, keys: 1, ops: 200, partial: false, reads: index, prevote: false, checkquorum: false, handover: 0s, batch: 8, window: 0, snapshots: 3, chunk: 64, trailing: 0, changes: none, every: 200ms, mix: rare-writes, pace: pauses, scale: 1}
   seed: 7

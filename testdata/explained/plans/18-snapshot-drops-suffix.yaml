@@ -2,7 +2,7 @@ version: 1
 scenario: raft-snapshot
 params: {nodes: 5, clients: 2, keys: 4, ops: 100, reads: log, prevote: false, checkquorum: false, handover: 0s, batch: 64, window: 0, snapshots: 10, chunk: 63, trailing: 0, changes: none, every: 200ms, mix: all, pace: steady, scale: 1, baddisk: false}
 seed: 42074
-semantics: 5
+semantics: 6
 min_chaos: 2.101425565s
 calm: true
 faults:
@@ -106,69 +106,73 @@ overrides:
     latency: 500µs
   - sync: {node: n2, file: raft/log, k: 10}
     latency: 500µs
+  - sync: {node: n1, file: raft/log, k: 10}
+    latency: 500µs
   - sync: {node: n4, file: raft/log, k: 9}
     latency: 500µs
   - sync: {node: n3, file: raft/log, k: 10}
+    latency: 500µs
+  - sync: {node: n4, file: raft/log, k: 10}
     latency: 500µs
   - sync: {node: n5, file: raft/log, k: 8}
     latency: 500µs
   - sync: {node: n2, file: raft/log, k: 11}
     latency: 500µs
-  - sync: {node: n3, file: raft/log, k: 11}
-    latency: 500µs
-  - sync: {node: n5, file: raft/log, k: 9}
-    latency: 500µs
-  - sync: {node: n1, file: raft/log, k: 10}
-    latency: 500µs
-  - sync: {node: n4, file: raft/log, k: 10}
-    latency: 500µs
-  - sync: {node: n2, file: raft/log, k: 12}
-    latency: 500µs
-  - sync: {node: n3, file: raft/log, k: 12}
-    latency: 500µs
-  - sync: {node: n5, file: raft/log, k: 10}
-    latency: 500µs
   - sync: {node: n1, file: raft/log, k: 11}
+    latency: 500µs
+  - sync: {node: n3, file: raft/log, k: 11}
     latency: 500µs
   - sync: {node: n4, file: raft/log, k: 11}
     latency: 500µs
-  - sync: {node: n2, file: raft/log, k: 13}
+  - sync: {node: n5, file: raft/log, k: 9}
+    latency: 500µs
+  - sync: {node: n2, file: raft/log, k: 12}
     latency: 500µs
   - sync: {node: n1, file: raft/log, k: 12}
+    latency: 500µs
+  - sync: {node: n3, file: raft/log, k: 12}
+    latency: 500µs
+  - sync: {node: n4, file: raft/log, k: 12}
+    latency: 500µs
+  - sync: {node: n5, file: raft/log, k: 10}
+    latency: 500µs
+  - sync: {node: n2, file: raft/log, k: 13}
+    latency: 500µs
+  - sync: {node: n1, file: raft/log, k: 13}
     latency: 500µs
   - sync: {node: n3, file: raft/log, k: 13}
     latency: 500µs
   - sync: {node: n5, file: raft/log, k: 11}
     latency: 500µs
-  - sync: {node: n4, file: raft/log, k: 12}
+  - sync: {node: n4, file: raft/log, k: 13}
     latency: 500µs
   - sync: {node: n2, file: raft/log, k: 14}
     latency: 500µs
-  - sync: {node: n1, file: raft/log, k: 13}
+  - sync: {node: n1, file: raft/log, k: 14}
     latency: 500µs
   - sync: {node: n3, file: raft/log, k: 14}
     latency: 500µs
-  - sync: {node: n4, file: raft/log, k: 13}
+  - sync: {node: n4, file: raft/log, k: 14}
     latency: 500µs
   - sync: {node: n5, file: raft/log, k: 12}
     latency: 500µs
   - sync: {node: n2, file: raft/log, k: 15}
     latency: 500µs
-  - sync: {node: n1, file: raft/log, k: 14}
+  - sync: {node: n1, file: raft/log, k: 15}
     latency: 500µs
   - sync: {node: n3, file: raft/log, k: 15}
     latency: 500µs
-  - sync: {node: n4, file: raft/log, k: 14}
+  - sync: {node: n4, file: raft/log, k: 15}
     latency: 500µs
   - sync: {node: n5, file: raft/log, k: 13}
     latency: 500µs
   - sync: {node: n2, file: raft/log, k: 16}
     latency: 500µs
-  - sync: {node: n1, file: raft/log, k: 15}
+  - sync: {node: n1, file: raft/log, k: 16}
     latency: 500µs
   - sync: {node: n3, file: raft/log, k: 16}
     latency: 500µs
-  - sync: {node: n4, file: raft/log, k: 15}
+  - sync: {node: n4, file: raft/log, k: 16}
     latency: 500µs
   - sync: {node: n5, file: raft/log, k: 14}
     latency: 500µs
@@ -178,33 +182,33 @@ overrides:
     latency: 500µs
   - sync: {node: n5, file: raft/log, k: 15}
     latency: 500µs
-  - sync: {node: n4, file: raft/log, k: 16}
+  - sync: {node: n4, file: raft/log, k: 17}
     latency: 500µs
   - sync: {node: n2, file: raft/log, k: 18}
     latency: 500µs
-  - sync: {node: n1, file: raft/log, k: 16}
+  - sync: {node: n1, file: raft/log, k: 17}
     latency: 500µs
   - sync: {node: n3, file: raft/log, k: 18}
     latency: 500µs
   - sync: {node: n5, file: raft/log, k: 16}
     latency: 500µs
-  - sync: {node: n4, file: raft/log, k: 17}
+  - sync: {node: n4, file: raft/log, k: 18}
     latency: 500µs
   - sync: {node: n2, file: raft/log, k: 19}
     latency: 500µs
   - sync: {node: n3, file: raft/log, k: 19}
     latency: 500µs
-  - sync: {node: n1, file: raft/log, k: 17}
+  - sync: {node: n1, file: raft/log, k: 18}
     latency: 500µs
-  - sync: {node: n4, file: raft/log, k: 18}
+  - sync: {node: n4, file: raft/log, k: 19}
     latency: 500µs
   - sync: {node: n2, file: raft/log, k: 20}
     latency: 500µs
   - sync: {node: n3, file: raft/log, k: 20}
     latency: 500µs
-  - sync: {node: n1, file: raft/log, k: 18}
+  - sync: {node: n1, file: raft/log, k: 19}
     latency: 500µs
-  - sync: {node: n4, file: raft/log, k: 19}
+  - sync: {node: n4, file: raft/log, k: 20}
     latency: 500µs
   - sync: {node: n2, file: raft/log.next, k: 1}
     latency: 500µs
@@ -305,13 +309,13 @@ overrides:
   - message: {from: n4, to: n5, type: raft/raft.VoteRequest, k: 3}
     lost: true
   - message: {from: n2, to: n1, type: raft/raft.VoteRequest, k: 3}
-    lost: true
+    latency: 731.311606ms
   - message: {from: n2, to: n3, type: raft/raft.VoteRequest, k: 3}
     lost: true
   - message: {from: n2, to: n4, type: raft/raft.VoteRequest, k: 3}
     lost: true
   - message: {from: n2, to: n5, type: raft/raft.VoteRequest, k: 3}
-    lost: true
+    latency: 490.449113ms
   - message: {from: n3, to: n4, type: raft/raft.VoteReply, k: 3}
     lost: true
   - message: {from: n5, to: n2, type: raft/raft.VoteReply, k: 1}
@@ -327,7 +331,7 @@ overrides:
   - message: {from: n1, to: n5, type: raft/raft.VoteRequest, k: 4}
     lost: true
   - message: {from: n2, to: n1, type: raft/raft.VoteRequest, k: 4}
-    lost: true
+    latency: 556.483749ms
   - message: {from: n2, to: n3, type: raft/raft.VoteRequest, k: 4}
     lost: true
   - message: {from: n2, to: n4, type: raft/raft.VoteRequest, k: 4}
@@ -335,13 +339,13 @@ overrides:
   - message: {from: n2, to: n5, type: raft/raft.VoteRequest, k: 4}
     lost: true
   - message: {from: n4, to: n1, type: raft/raft.VoteRequest, k: 4}
-    lost: true
+    latency: 739.169965ms
   - message: {from: n4, to: n2, type: raft/raft.VoteRequest, k: 4}
-    lost: true
+    latency: 733.584897ms
   - message: {from: n4, to: n3, type: raft/raft.VoteRequest, k: 4}
-    lost: true
+    latency: 734.66079ms
   - message: {from: n4, to: n5, type: raft/raft.VoteRequest, k: 4}
-    lost: true
+    latency: 736.547325ms
   - message: {from: n3, to: n1, type: raft/raft.VoteRequest, k: 3}
     lost: true
   - message: {from: n3, to: n2, type: raft/raft.VoteRequest, k: 3}
@@ -351,7 +355,7 @@ overrides:
   - message: {from: n3, to: n5, type: raft/raft.VoteRequest, k: 3}
     lost: true
   - message: {from: n5, to: n1, type: raft/raft.VoteRequest, k: 1}
-    lost: true
+    latency: 454.939029ms
   - message: {from: n5, to: n2, type: raft/raft.VoteRequest, k: 1}
     lost: true
   - message: {from: n5, to: n3, type: raft/raft.VoteRequest, k: 1}
@@ -359,61 +363,65 @@ overrides:
   - message: {from: n5, to: n4, type: raft/raft.VoteRequest, k: 1}
     lost: true
   - message: {from: n1, to: n2, type: raft/raft.VoteRequest, k: 5}
-    lost: true
+    latency: 458.670873ms
   - message: {from: n1, to: n3, type: raft/raft.VoteRequest, k: 5}
-    lost: true
+    latency: 462.328379ms
   - message: {from: n1, to: n4, type: raft/raft.VoteRequest, k: 5}
-    lost: true
+    latency: 702.705451ms
   - message: {from: n1, to: n5, type: raft/raft.VoteRequest, k: 5}
-    lost: true
+    latency: 462.795418ms
   - message: {from: n3, to: n5, type: raft/raft.VoteReply, k: 1}
     lost: true
   - message: {from: n3, to: n1, type: raft/raft.VoteRequest, k: 4}
-    lost: true
+    latency: 305.716247ms
   - message: {from: n3, to: n2, type: raft/raft.VoteRequest, k: 4}
     latency: 56.116251ms
   - message: {from: n3, to: n4, type: raft/raft.VoteRequest, k: 4}
-    lost: true
+    latency: 555.316246ms
   - message: {from: n3, to: n5, type: raft/raft.VoteRequest, k: 4}
     latency: 1.854223ms
   - message: {from: n5, to: n3, type: raft/raft.VoteReply, k: 1}
     latency: 2.319158ms
   - message: {from: n2, to: n1, type: raft/raft.VoteRequest, k: 5}
-    lost: true
+    latency: 300.930068ms
   - message: {from: n2, to: n3, type: raft/raft.VoteRequest, k: 5}
     lost: true
   - message: {from: n2, to: n4, type: raft/raft.VoteRequest, k: 5}
-    lost: true
+    latency: 550.530065ms
   - message: {from: n2, to: n5, type: raft/raft.VoteRequest, k: 5}
-    lost: true
+    latency: 59.088857ms
   - message: {from: n4, to: n1, type: raft/raft.VoteRequest, k: 5}
-    lost: true
+    latency: 532.570196ms
   - message: {from: n4, to: n2, type: raft/raft.VoteRequest, k: 5}
-    lost: true
+    latency: 533.720395ms
   - message: {from: n4, to: n3, type: raft/raft.VoteRequest, k: 5}
-    lost: true
+    latency: 538.635153ms
   - message: {from: n4, to: n5, type: raft/raft.VoteRequest, k: 5}
     lost: true
   - message: {from: n1, to: n2, type: raft/raft.VoteRequest, k: 6}
-    lost: true
+    latency: 281.80561ms
   - message: {from: n1, to: n3, type: raft/raft.VoteRequest, k: 6}
     lost: true
   - message: {from: n1, to: n4, type: raft/raft.VoteRequest, k: 6}
-    lost: true
+    latency: 526.656ms
   - message: {from: n1, to: n5, type: raft/raft.VoteRequest, k: 6}
-    lost: true
+    latency: 285.640364ms
   - message: {from: n2, to: n1, type: raft/raft.VoteReply, k: 1}
     lost: true
   - message: {from: n2, to: n3, type: raft/raft.VoteReply, k: 1}
-    lost: true
+    latency: 1.634166ms
   - message: {from: n2, to: n3, type: raft/raft.VoteReply, k: 2}
     lost: true
+  - message: {from: n5, to: n2, type: raft/raft.VoteReply, k: 3}
+    latency: 2.190609ms
+  - message: {from: n5, to: n2, type: raft/raft.VoteReply, k: 4}
+    latency: 6.942019ms
   - message: {from: n3, to: n1, type: raft/raft.VoteRequest, k: 5}
-    lost: true
+    latency: 153.788864ms
   - message: {from: n3, to: n2, type: raft/raft.VoteRequest, k: 5}
     latency: 8.810402ms
   - message: {from: n3, to: n4, type: raft/raft.VoteRequest, k: 5}
-    lost: true
+    latency: 403.388861ms
   - message: {from: n3, to: n5, type: raft/raft.VoteRequest, k: 5}
     latency: 8.621159ms
   - message: {from: n5, to: n3, type: raft/raft.VoteReply, k: 2}
@@ -423,33 +431,59 @@ overrides:
   - message: {from: n4, to: n1, type: raft/raft.VoteRequest, k: 6}
     lost: true
   - message: {from: n4, to: n2, type: raft/raft.VoteRequest, k: 6}
-    lost: true
+    latency: 342.402291ms
   - message: {from: n4, to: n3, type: raft/raft.VoteRequest, k: 6}
-    lost: true
+    latency: 350.520981ms
   - message: {from: n4, to: n5, type: raft/raft.VoteRequest, k: 6}
-    lost: true
+    latency: 346.649484ms
   - message: {from: n1, to: n2, type: raft/raft.VoteRequest, k: 7}
     lost: true
   - message: {from: n1, to: n3, type: raft/raft.VoteRequest, k: 7}
-    lost: true
+    latency: 16.039266ms
   - message: {from: n1, to: n4, type: raft/raft.VoteRequest, k: 7}
-    lost: true
+    latency: 255.935915ms
   - message: {from: n1, to: n5, type: raft/raft.VoteRequest, k: 7}
+    latency: 15.319931ms
+  - message: {from: n1, to: n5, type: raft/raft.VoteReply, k: 1}
+    lost: true
+  - message: {from: n1, to: n3, type: raft/raft.VoteReply, k: 2}
+    latency: 7.062471ms
+  - message: {from: n1, to: n2, type: raft/raft.VoteReply, k: 2}
+    latency: 2.265965ms
+  - message: {from: n1, to: n2, type: raft/raft.VoteReply, k: 3}
+    latency: 9.777302ms
+  - message: {from: n1, to: n2, type: raft/raft.VoteReply, k: 4}
+    latency: 5.93523ms
+  - message: {from: n1, to: n3, type: raft/raft.VoteReply, k: 3}
+    latency: 4.960237ms
+  - message: {from: n2, to: n1, type: raft/raft.VoteReply, k: 2}
+    lost: true
+  - message: {from: n2, to: n1, type: raft/raft.VoteReply, k: 3}
+    latency: 2.690816ms
+  - message: {from: n5, to: n1, type: raft/raft.VoteReply, k: 1}
+    latency: 3.57504ms
+  - message: {from: n5, to: n1, type: raft/raft.VoteReply, k: 2}
+    latency: 1.104119ms
+  - message: {from: n3, to: n1, type: raft/raft.VoteReply, k: 2}
+    lost: true
+  - message: {from: n5, to: n1, type: raft/raft.VoteReply, k: 3}
+    lost: true
+  - message: {from: n3, to: n1, type: raft/raft.VoteReply, k: 3}
     lost: true
   - message: {from: n4, to: n1, type: raft/raft.VoteRequest, k: 7}
-    lost: true
+    latency: 183.160003ms
   - message: {from: n4, to: n2, type: raft/raft.VoteRequest, k: 7}
-    lost: true
+    latency: 179.958756ms
   - message: {from: n4, to: n3, type: raft/raft.VoteRequest, k: 7}
     lost: true
   - message: {from: n4, to: n5, type: raft/raft.VoteRequest, k: 7}
-    lost: true
+    latency: 177.186391ms
   - message: {from: n2, to: n1, type: raft/raft.VoteRequest, k: 6}
     latency: 3.884122ms
   - message: {from: n2, to: n3, type: raft/raft.VoteRequest, k: 6}
     latency: 3.908553ms
   - message: {from: n2, to: n4, type: raft/raft.VoteRequest, k: 6}
-    lost: true
+    latency: 158.103252ms
   - message: {from: n2, to: n5, type: raft/raft.VoteRequest, k: 6}
     lost: true
   - message: {from: n5, to: n1, type: raft/raft.VoteRequest, k: 2}
@@ -459,8 +493,8 @@ overrides:
   - message: {from: n5, to: n3, type: raft/raft.VoteRequest, k: 2}
     lost: true
   - message: {from: n5, to: n4, type: raft/raft.VoteRequest, k: 2}
-    lost: true
-  - message: {from: n1, to: n2, type: raft/raft.VoteReply, k: 2}
+    latency: 154.642486ms
+  - message: {from: n1, to: n2, type: raft/raft.VoteReply, k: 5}
     latency: 7.691366ms
   - message: {from: n3, to: n2, type: raft/raft.VoteReply, k: 1}
     latency: 4.063482ms
@@ -473,7 +507,7 @@ overrides:
   - message: {from: n2, to: n5, type: raft/raft.Append, k: 1}
     lost: true
   - message: {from: n1, to: n2, type: raft/raft.AppendReply, k: 1}
-    lost: true
+    latency: 3.267437ms
   - message: {from: n3, to: n2, type: raft/raft.AppendReply, k: 1}
     lost: true
   - message: {from: n2, to: n1, type: raft/raft.Append, k: 2}
@@ -485,7 +519,7 @@ overrides:
   - message: {from: n2, to: n5, type: raft/raft.Append, k: 2}
     latency: 7.137458ms
   - message: {from: n1, to: n2, type: raft/raft.AppendReply, k: 2}
-    lost: true
+    latency: 6.524605ms
   - message: {from: n5, to: n2, type: raft/raft.AppendReply, k: 1}
     lost: true
   - message: {from: n3, to: n2, type: raft/raft.AppendReply, k: 2}
@@ -496,93 +530,61 @@ overrides:
     latency: 5.500002ms
   - message: {from: n2, to: n5, type: raft/raft.Append, k: 3}
     lost: true
-  - message: {from: n1, to: n2, type: raft/raft.AppendReply, k: 3}
-    lost: true
   - message: {from: n4, to: n2, type: raft/raft.AppendReply, k: 1}
-    lost: true
-  - message: {from: n4, to: n2, type: raft/raft.AppendReply, k: 2}
-    lost: true
-  - message: {from: n4, to: n2, type: raft/raft.AppendReply, k: 3}
-    lost: true
+    latency: 5.499998ms
   - message: {from: n2, to: n3, type: raft/raft.Append, k: 4}
     latency: 5.500001ms
   - message: {from: n2, to: n4, type: raft/raft.Append, k: 4}
     latency: 5.500002ms
   - message: {from: n2, to: n5, type: raft/raft.Append, k: 4}
     latency: 5.500003ms
-  - message: {from: n1, to: n2, type: raft/raft.AppendReply, k: 4}
-    lost: true
-  - message: {from: n3, to: n2, type: raft/raft.AppendReply, k: 4}
-    lost: true
-  - message: {from: n4, to: n2, type: raft/raft.AppendReply, k: 4}
-    lost: true
   - message: {from: n2, to: n3, type: raft/raft.Append, k: 5}
     latency: 5.500001ms
   - message: {from: n2, to: n4, type: raft/raft.Append, k: 5}
     latency: 5.500002ms
   - message: {from: n2, to: n5, type: raft/raft.Append, k: 5}
     latency: 5.500003ms
-  - message: {from: n1, to: n2, type: raft/raft.AppendReply, k: 5}
-    lost: true
-  - message: {from: n3, to: n2, type: raft/raft.AppendReply, k: 5}
-    lost: true
-  - message: {from: n4, to: n2, type: raft/raft.AppendReply, k: 5}
-    lost: true
   - message: {from: n2, to: n3, type: raft/raft.Append, k: 6}
     latency: 5.500001ms
   - message: {from: n2, to: n4, type: raft/raft.Append, k: 6}
     latency: 5.500002ms
   - message: {from: n2, to: n5, type: raft/raft.Append, k: 6}
     latency: 5.500003ms
-  - message: {from: n1, to: n2, type: raft/raft.AppendReply, k: 6}
-    lost: true
-  - message: {from: n3, to: n2, type: raft/raft.AppendReply, k: 6}
-    lost: true
-  - message: {from: n4, to: n2, type: raft/raft.AppendReply, k: 6}
-    lost: true
   - message: {from: n2, to: n3, type: raft/raft.Append, k: 7}
-    latency: 5.500001ms
-  - message: {from: n2, to: n5, type: raft/raft.Append, k: 7}
-    latency: 5.500003ms
-  - message: {from: n2, to: c1, type: kv.Reply, k: 2}
-    latency: 5.499997ms
-  - message: {from: n2, to: n3, type: raft/raft.Append, k: 8}
     latency: 5.500001ms
   - message: {from: n2, to: n4, type: raft/raft.Append, k: 7}
     latency: 5.500002ms
+  - message: {from: n2, to: n5, type: raft/raft.Append, k: 7}
+    latency: 5.500003ms
+  - message: {from: n2, to: c1, type: kv.Reply, k: 2}
+    latency: 5.499999ms
+  - message: {from: n2, to: n3, type: raft/raft.Append, k: 8}
+    latency: 5.500001ms
+  - message: {from: n2, to: n4, type: raft/raft.Append, k: 8}
+    latency: 5.500002ms
   - message: {from: n2, to: n5, type: raft/raft.Append, k: 8}
     latency: 5.500003ms
-  - message: {from: n3, to: n2, type: raft/raft.AppendReply, k: 8}
-    lost: true
-  - message: {from: n1, to: n2, type: raft/raft.AppendReply, k: 7}
-    lost: true
-  - message: {from: n4, to: n2, type: raft/raft.AppendReply, k: 7}
-    latency: 17.776613ms
   - message: {from: n2, to: n3, type: raft/raft.Append, k: 9}
-    latency: 5.500001ms
-  - message: {from: n2, to: n5, type: raft/raft.Append, k: 9}
-    latency: 5.500003ms
-  - message: {from: n2, to: n4, type: raft/raft.Append, k: 8}
-    lost: true
-  - message: {from: n2, to: c1, type: kv.Reply, k: 3}
-    latency: 5.499997ms
-  - message: {from: n2, to: n3, type: raft/raft.Append, k: 10}
     latency: 5.500001ms
   - message: {from: n2, to: n4, type: raft/raft.Append, k: 9}
     latency: 5.500002ms
-  - message: {from: n2, to: n5, type: raft/raft.Append, k: 10}
+  - message: {from: n2, to: n5, type: raft/raft.Append, k: 9}
     latency: 5.500003ms
-  - message: {from: n1, to: n2, type: raft/raft.AppendReply, k: 8}
-    latency: 5ms
-  - message: {from: n4, to: n2, type: raft/raft.AppendReply, k: 8}
-    latency: 5ms
-  - message: {from: n2, to: n3, type: raft/raft.Append, k: 11}
+  - message: {from: n2, to: c1, type: kv.Reply, k: 3}
+    latency: 5.499999ms
+  - message: {from: n2, to: n3, type: raft/raft.Append, k: 10}
     latency: 5.500001ms
   - message: {from: n2, to: n4, type: raft/raft.Append, k: 10}
+    latency: 5.500002ms
+  - message: {from: n2, to: n5, type: raft/raft.Append, k: 10}
+    latency: 5.500003ms
+  - message: {from: n2, to: n3, type: raft/raft.Append, k: 11}
+    latency: 5.500001ms
+  - message: {from: n2, to: n4, type: raft/raft.Append, k: 11}
     latency: 9.14506ms
   - message: {from: n2, to: n5, type: raft/raft.Append, k: 11}
     latency: 8.251674ms
-  - message: {from: n1, to: n2, type: raft/raft.AppendReply, k: 9}
+  - message: {from: n1, to: n2, type: raft/raft.AppendReply, k: 11}
     latency: 9.974266ms
   - message: {from: n3, to: n2, type: raft/raft.AppendReply, k: 11}
     latency: 5.499999ms
@@ -590,9 +592,13 @@ overrides:
     latency: 9.15038ms
   - message: {from: n2, to: c1, type: kv.Reply, k: 4}
     latency: 9.375489ms
+  - message: {from: n2, to: n3, type: raft/raft.Append, k: 12}
+    latency: 5.500001ms
+  - message: {from: n2, to: n4, type: raft/raft.Append, k: 12}
+    latency: 5.500002ms
   - message: {from: c1, to: n2, type: kv.Request, k: 6}
     latency: 5.956364ms
-  - message: {from: n2, to: n1, type: raft/raft.Append, k: 14}
+  - message: {from: n2, to: n1, type: raft/raft.Append, k: 16}
     lost: true
   - message: {from: n2, to: n3, type: raft/raft.Append, k: 16}
     latency: 1.585332ms
@@ -600,33 +606,33 @@ overrides:
     latency: 2.712027ms
   - message: {from: n2, to: c1, type: kv.Reply, k: 6}
     latency: 8.32715ms
-  - message: {from: n2, to: n1, type: raft/raft.Append, k: 15}
+  - message: {from: n2, to: n1, type: raft/raft.Append, k: 17}
     latency: 8.280286ms
   - message: {from: c1, to: n2, type: kv.Request, k: 7}
     latency: 1.000393ms
-  - message: {from: n2, to: n4, type: raft/raft.Append, k: 17}
+  - message: {from: n2, to: n4, type: raft/raft.Append, k: 18}
     latency: 8.970162ms
-  - message: {from: n1, to: n2, type: raft/raft.AppendReply, k: 14}
+  - message: {from: n1, to: n2, type: raft/raft.AppendReply, k: 16}
     latency: 9.192644ms
   - message: {from: n5, to: n2, type: raft/raft.AppendReply, k: 16}
     lost: true
-  - message: {from: n4, to: n2, type: raft/raft.AppendReply, k: 16}
+  - message: {from: n4, to: n2, type: raft/raft.AppendReply, k: 18}
     latency: 6.698169ms
-  - message: {from: n2, to: n1, type: raft/raft.Append, k: 16}
+  - message: {from: n2, to: n1, type: raft/raft.Append, k: 18}
     latency: 8.465082ms
-  - message: {from: n2, to: n4, type: raft/raft.Append, k: 18}
-    latency: 6.940046ms
-  - message: {from: n1, to: n2, type: raft/raft.AppendReply, k: 15}
-    latency: 7.761078ms
-  - message: {from: n4, to: n2, type: raft/raft.AppendReply, k: 17}
-    latency: 7.683316ms
   - message: {from: n2, to: n4, type: raft/raft.Append, k: 19}
+    latency: 6.940046ms
+  - message: {from: n1, to: n2, type: raft/raft.AppendReply, k: 17}
+    latency: 7.761078ms
+  - message: {from: n4, to: n2, type: raft/raft.AppendReply, k: 19}
+    latency: 7.683316ms
+  - message: {from: n2, to: n4, type: raft/raft.Append, k: 20}
     latency: 7.966135ms
-  - message: {from: n1, to: n2, type: raft/raft.AppendReply, k: 16}
+  - message: {from: n1, to: n2, type: raft/raft.AppendReply, k: 18}
     latency: 10.66307ms
   - message: {from: n2, to: n3, type: raft/raft.Append, k: 21}
     lost: true
-  - message: {from: n2, to: n4, type: raft/raft.Append, k: 20}
+  - message: {from: n2, to: n4, type: raft/raft.Append, k: 21}
     lost: true
   - message: {from: n2, to: n5, type: raft/raft.InstallSnapshot, k: 1}
     lost: true
@@ -641,7 +647,7 @@ workload:
   - {op: c1#6, cas: {key: k3, expect: c3#4c1#9}, at: 2.039712869s}
   - {op: c2#3, get: {key: k1}, at: 2.058209342s}
   - {op: c1#7, get: {key: k4}, at: 2.059547213s}
-expect: {verdict: violated, properties: {raft.match-is-true: violated}, causes: ["raft.match-is-true: … truncated its log to entry …, although …, leader of term …, has its acknowledgement of entry …"], near: {broken: 0, of: 100, distinct: true}, futures: {broken: 9, of: 1805, distinct: true, after: 1056, hash: 77077903d2014829}, original: found.yaml, hash: 0149c4f6a881eea7, build: merged.exe, plan: 4cd1c0e2d8a53b25}
+expect: {verdict: violated, properties: {raft.match-is-true: violated}, causes: ["raft.match-is-true: … truncated its log to entry …, although …, leader of term …, has its acknowledgement of entry …"], near: {broken: 0, of: 100, distinct: true}, futures: {broken: 9, of: 1805, distinct: true, after: 1056, hash: 77077903d2014829}, original: found.yaml, hash: dc6a6be5268ea772, build: merged.exe, plan: 7e01a65dadeeeb7d}
 unpinned: # another run with this failure, for regression tests and simctl fixed
   params: {nodes: 5, clients: 2, keys: 4, ops: 100, reads: log, prevote: false, checkquorum: false, handover: 0s, batch: 64, window: 0, snapshots: 10, chunk: 63, trailing: 0, changes: none, every: 200ms, mix: all, pace: steady, scale: 1, baddisk: false}
   seed: 42074

@@ -2,7 +2,7 @@ version: 1
 scenario: twopc
 params: {participants: 1, clients: 2, accounts: 6, ops: 80, audits: 2, width: 3, decisions: alone, peers: true, batch: 1, snapshots: 0}
 seed: 1
-semantics: 5
+semantics: 6
 min_chaos: 300.000001ms
 calm: true
 faults:
@@ -18,7 +18,7 @@ overrides:
     lost: true
 workload:
   - {op: c1#1, transfer: {a4: -24, a3: 24}, at: 0s}
-expect: {verdict: violated, properties: {twopc.agreement: violated, progress: unknown, panic: violated}, causes: ["twopc.agreement: … aborts …, which … has committed", "panic: twopc: … is told to commit …, which it has not voted for, in twopc.(*Participant).commit, called by twopc.(*Participant).onCommit"], near: {broken: 50, of: 100, distinct: true}, original: found.yaml, hash: 96aaedec3fbe2a17, build: merged.exe, plan: 1a6a3dde138dfdfe}
+expect: {verdict: violated, properties: {twopc.agreement: violated, progress: unknown, panic: violated}, causes: ["twopc.agreement: … aborts …, which … has committed", "panic: twopc: … is told to commit …, which it has not voted for, in twopc.(*Participant).commit, called by twopc.(*Participant).onCommit"], near: {broken: 50, of: 100, distinct: true}, original: found.yaml, hash: 96aaedec3fbe2a17, build: merged.exe, plan: 43de6883fb5541ab}
 unpinned: # another run with this failure, for regression tests and simctl fixed
   params: {participants: 1, clients: 2, accounts: 6, ops: 80, audits: 2, width: 3, decisions: alone, peers: true, batch: 1, snapshots: 0}
   seed: 1

@@ -2,20 +2,18 @@ version: 1
 scenario: 3pc
 params: {participants: 3, clients: 4, accounts: 6, ops: 80, audits: 2}
 seed: 1
-semantics: 5
-min_chaos: 240.002022ms
+semantics: 6
+min_chaos: 256.599521ms
 calm: true
 faults:
   - crash: {target: n1, before_effect: 2} # step 7
-    after: {message: {from: n2, to: n1, type: threepc.Vote, k: 1}}
-    for: 225ms
+    after: {message: {from: n3, to: n1, type: threepc.Vote, k: 1}}
+    for: 225.000001ms
 overrides:
-  - draw: {node: c2, kind: to, op: 1, k: 1} # in step 1
-    value: 0
-  - message: {from: n2, to: n1, type: threepc.Vote, k: 1} # step 6; sent in step 3
-    latency: 5.000002ms
-workload: {c1: 0, c2: 1, c3: 0, c4: 0} # each of these clients is ended after so many operations
-expect: {verdict: violated, properties: {threepc.agreement: violated, money-conserved: violated}, causes: ["threepc.agreement: … aborts …, which … has committed", "money-conserved: at the end the accounts hold a total of … instead of …"], near: {broken: 1, of: 100, distinct: true}, futures: {broken: 8, of: 3000, distinct: true}, original: found.yaml, hash: 1e3b799317aea760, build: merged.exe, plan: 61fe4d630736883d}
+  - draw: {node: c1, kind: to, op: 1, k: 1} # in step 1
+    value: 2
+workload: {c1: 1, c2: 0, c3: 0, c4: 0} # each of these clients is ended after so many operations
+expect: {verdict: violated, properties: {threepc.agreement: violated, money-conserved: violated}, causes: ["threepc.agreement: … aborts …, which … has committed", "money-conserved: at the end the accounts hold a total of … instead of …"], near: {broken: 1, of: 100, distinct: true}, futures: {broken: 8, of: 3000, distinct: true}, original: found.yaml, hash: f098ede02ba39677, build: merged.exe, plan: 76bbe3661b723f56}
 unpinned: # another run with this failure, for regression tests and simctl fixed
   params: {participants: 3, clients: 4, accounts: 6, ops: 80, audits: 2}
   seed: 1

@@ -2,16 +2,15 @@ version: 1
 scenario: raft
 params: {nodes: 2, clients: 1, keys: 4, ops: 200, partial: false, reads: log, prevote: false, checkquorum: false, handover: 0s, batch: 64, window: 0, snapshots: 0, chunk: 65536, trailing: -1, changes: none, every: 200ms, mix: all, pace: steady, scale: 1}
 seed: 1
-semantics: 5
-min_chaos: 159.667415ms
+semantics: 6
+min_chaos: 223.963397ms
 calm: true
 faults: []
 overrides:
-  - message: {from: c1, to: n2, type: kv.Request, k: 1} # sent at the start
+  - message: {from: n2, to: c1, type: kv.Reply, k: 1} # not within the steps
     lost: true
-workload:
-  - {op: c1#1, append: {key: k4}, at: 0s}
-expect: {verdict: violated, properties: {raft.saved-before-said: violated}, causes: ["raft.saved-before-said: … sends a vote before persisting it"], near: {broken: 100, of: 100, distinct: true}, original: found.yaml, hash: d154051ffb18c206, build: merged.exe, plan: 2a5b29ac9f2f311f}
+workload: []
+expect: {verdict: violated, properties: {raft.saved-before-said: violated}, causes: ["raft.saved-before-said: … sends a vote before persisting it"], near: {broken: 100, of: 100, distinct: true}, original: found.yaml, hash: 0d3fcdf65d04d82d, build: merged.exe, plan: 4bff2124e458bfe0}
 unpinned: # another run with this failure, for regression tests and simctl fixed
   params: {nodes: 2, clients: 1, keys: 4, ops: 200, partial: false, reads: log, prevote: false, checkquorum: false, handover: 0s, batch: 64, window: 0, snapshots: 0, chunk: 65536, trailing: -1, changes: none, every: 200ms, mix: all, pace: steady, scale: 1}
   seed: 1

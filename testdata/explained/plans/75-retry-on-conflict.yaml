@@ -2,7 +2,7 @@ version: 1
 scenario: mvcc
 params: {isolation: snapshot-isolation, values: lists, shards: 1, clients: 2, keys: 4, ops: 120, steps: 4}
 seed: 2
-semantics: 5
+semantics: 6
 min_chaos: 11.000003ms
 max_chaos: 11.000003ms
 calm: true
@@ -23,7 +23,7 @@ overrides:
 workload:
   - {op: c1#1, txn: ["r k3", "append k3 c3#1.2", "append k1 c3#1.3"], at: 0s}
   - {op: c2#1, txn: ["append k3 c2#1.1", "r k3", "append k1 c2#1.3", "r k1"], at: 0s}
-expect: {verdict: violated, properties: {snapshot-isolation: violated, strong-snapshot-isolation: violated}, causes: ["snapshot-isolation: incompatible-order", "strong-snapshot-isolation: incompatible-order"], near: {broken: 95, of: 100, distinct: true}, original: found.yaml, hash: fdb40f90d06e943f, build: merged.exe, plan: e06ee1f254b4a0bc}
+expect: {verdict: violated, properties: {snapshot-isolation: violated, strong-snapshot-isolation: violated}, causes: ["snapshot-isolation: incompatible-order", "strong-snapshot-isolation: incompatible-order"], near: {broken: 95, of: 100, distinct: true}, original: found.yaml, hash: fdb40f90d06e943f, build: merged.exe, plan: 05ae48c0c99954a1}
 unpinned: # another run with this failure, for regression tests and simctl fixed
   params: {isolation: snapshot-isolation, values: lists, shards: 1, clients: 2, keys: 4, ops: 120, steps: 4}
   seed: 2

@@ -2,7 +2,7 @@ version: 1
 scenario: mvcc
 params: {isolation: snapshot-isolation, values: registers, shards: 3, clients: 4, keys: 8, ops: 120, steps: 4}
 seed: 39436
-semantics: 5
+semantics: 6
 min_chaos: 85.271357ms
 calm: true
 faults: []
@@ -14,7 +14,7 @@ overrides:
 workload:
   - {op: c2#1, txn: ["w k1 c2#1.1", "w k2 c2#1.2", "r k8"], at: 0s}
   - {op: c4#2, txn: ["r k1"], at: 74.271356ms}
-expect: {verdict: violated, properties: {strong-snapshot-isolation: violated}, causes: ["strong-snapshot-isolation: G-single-realtime"], near: {broken: 23, of: 100, distinct: true}, original: found.yaml, hash: 8ce60c08fce8eb9a, build: merged.exe, plan: 7051a0a94bf1ad27}
+expect: {verdict: violated, properties: {strong-snapshot-isolation: violated}, causes: ["strong-snapshot-isolation: G-single-realtime"], near: {broken: 23, of: 100, distinct: true}, original: found.yaml, hash: 8ce60c08fce8eb9a, build: merged.exe, plan: 4d1f175b78d4c65a}
 unpinned: # another run with this failure, for regression tests and simctl fixed
   params: {isolation: snapshot-isolation, values: registers, shards: 3, clients: 4, keys: 8, ops: 120, steps: 4}
   seed: 39436
