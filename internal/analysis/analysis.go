@@ -22,7 +22,7 @@ type Options struct {
 	triage.Options
 
 	Stop          func() bool   // ends the explanation and the baseline; must not be nil
-	SearchStopped func() string // why Search.Stop would have ended the search, for its note
+	SearchStopped func() string // why Search.Stop would have ended the search, for its note; needed if it does
 	LaterStopped  func() string // likewise for Stop and the later steps
 
 	// Shrunk leaves out the search and the baseline, for a plan that is the result of an earlier search.
@@ -141,7 +141,11 @@ func (r *Result) search(s reduce.Subject, failed *run.Result, o Options) (shrink
 	}
 	found := small.Search
 	found.Stopped = found.Stopped || search.guard.Reason() != "" // it may have ended only the search for an unpinned plan
-	r.Unfinished.Search(found, search.whyStopped(o.SearchStopped))
+	why := search.guard.Reason()
+	if found.Stopped && why == "" {
+		why = o.SearchStopped()
+	}
+	r.Unfinished.Search(found, why)
 	r.Replaced = !o.OnlyIfSmaller || found.Size() != found.Before
 	return found, nil
 }

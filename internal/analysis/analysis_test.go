@@ -40,11 +40,10 @@ func TestWhatAnInterruptLeaves(t *testing.T) {
 				Property: reduce.Broken(failed.Result, nil), Search: bounds, ExplainBudget: 200_000,
 				Explain: true, Rank: true, Certify: true,
 			},
-			Stop:          stop,
-			SearchStopped: func() string { return "" },
-			LaterStopped:  func() string { return "the user has left" },
-			RankFirst:     c.rankFirst,
-			AroundSearch:  func(search analysis.Search) (*triage.Failure, error) { return search(bounds) },
+			Stop:         stop,
+			LaterStopped: func() string { return "the user has left" },
+			RankFirst:    c.rankFirst,
+			AroundSearch: func(search analysis.Search) (*triage.Failure, error) { return search(bounds) },
 			AroundRanking: func(_ *triage.Failure, rank analysis.Rank) *causes.Unusual {
 				stopped = !c.afterRanking
 				defer func() { stopped = true }()
@@ -78,9 +77,10 @@ func TestAnInterruptedSearchIsFollowedOnlyByTheRunsToPrint(t *testing.T) {
 	stop := func() bool { return stopped }
 	bounds := reduce.Options{Budget: 20_000, Stop: stop}
 	_, err = analysis.Run(subject, failed.Result, analysis.Options{
-		Options:   triage.Options{Property: reduce.Broken(failed.Result, nil), Search: bounds, Explain: true, Rank: true, Certify: true},
-		Stop:      stop,
-		RankFirst: true,
+		Options:      triage.Options{Property: reduce.Broken(failed.Result, nil), Search: bounds, Explain: true, Rank: true, Certify: true},
+		Stop:         stop,
+		LaterStopped: func() string { return "the user has left" },
+		RankFirst:    true,
 		AroundSearch: func(search analysis.Search) (*triage.Failure, error) {
 			defer func() { runs, stopped = 0, true }()
 			return search(bounds)

@@ -60,11 +60,3 @@ func (s step) subject(whole reduce.Subject) reduce.Subject {
 func (s step) stop(own func() bool) func() bool {
 	return func() bool { return own() || s.guard.Ends() }
 }
-
-// whyStopped is the guard's reason, or else the caller's.
-func (s step) whyStopped(own func() string) string {
-	if reason := s.guard.Reason(); reason != "" {
-		return reason
-	}
-	return own()
-}

@@ -3,6 +3,8 @@ package hunt
 import (
 	"fmt"
 	"time"
+
+	"distsim/internal/cputime"
 )
 
 // DefaultCPUTime is the budget of a standard test whose user has chosen no limit.
@@ -13,6 +15,9 @@ type Meter func() (now time.Time, cpu time.Duration)
 
 // RealMeter is that of the real machine.
 func RealMeter() (time.Time, time.Duration) { return time.Now(), CPUTime() }
+
+// CPUTime is that of this process, and of its children that have ended.
+func CPUTime() time.Duration { return cputime.Used() }
 
 // LiveMeter is RealMeter for readings in the middle of a run: it includes the guests that are still running.
 func LiveMeter() (time.Time, time.Duration) { return time.Now(), CPUTime() + liveCPUTime() }

@@ -12,6 +12,7 @@ import (
 	"sync"
 	"time"
 
+	"distsim/internal/cputime"
 	"distsim/internal/evidence"
 )
 
@@ -43,7 +44,17 @@ func Start(grace time.Duration) *Guard {
 }
 
 // Resume watches a part of a search, which may be in another process. It returns nil for the zero Allowance.
-func Resume(a evidence.Allowance) *Guard { return resume(a, time.Now, liveHeap) }
+func Resume(a evidence.Allowance) *Guard { return resume(a, busyClock(), liveHeap) }
+
+// busyClock advances with the CPU time of this process, so that a busy machine ends no search. But it is no faster than
+// real time, since other tests may run in parallel, and at least a quarter as fast, since the runs may be in another process.
+func busyClock() func() time.Time {
+	began, before := time.Now(), cputime.Used()
+	return func() time.Time {
+		passed := time.Since(began)
+		return began.Add(min(max(cputime.Used()-before, passed/4), passed))
+	}
+}
 
 func resume(a evidence.Allowance, now func() time.Time, heap func() uint64) *Guard {
 	if a == (evidence.Allowance{}) {
@@ -94,7 +105,7 @@ func (g *Guard) Ends() bool {
 	switch {
 	case g.reason != "":
 	case g.now().After(g.end):
-		g.reason = "the runs are too slow, as with large states, large messages or a busy machine"
+		g.reason = "the runs are too slow, as with large states or messages"
 	case g.heap() > g.mostHeap:
 		g.reason = fmt.Sprintf("the process has grown by more than %d MB", mostHeap>>20)
 	}

@@ -54,6 +54,7 @@ const (
 	hunt       = own + "internal/hunt"
 	advice     = own + "internal/advice"
 	evidence   = own + "internal/evidence"
+	cpuTime    = own + "internal/cputime"
 	overrun    = own + "internal/overrun"
 	visualize  = own + "internal/visualize"
 	names      = own + "internal/names"
@@ -199,7 +200,9 @@ func internalArrows() []Arrow {
 			"the kernel imports it"},
 		{visualize, []string{"std", history, input, porcupine},
 			"the checker imports it"},
-		{overrun, []string{"std", evidence},
+		{cpuTime, []string{"std"},
+			"it only asks the operating system"},
+		{overrun, []string{"std", evidence, cpuTime},
 			"it bounds the time and memory of a search, and knows nothing of runs"},
 		{evidence, []string{"std"},
 			"the kernel imports it"},
@@ -269,7 +272,7 @@ func internalArrows() []Arrow {
 			"it only decodes bytes"},
 		{cause, []string{"std", semantics, lazyRegexp, own + "sim", phrase, input, own + "sim/run/...", own + "faults", own + "checker/...", evidence, textFile},
 			"go test and hunts name a failure alike"},
-		{hunt, []string{"std", own + "sim", matrix, own + "sim/run", phrase, own + "faults", own + "faults/near", own + "checker", advice, cause, input, startup, guestWiden, own + "internal/shrunk"},
+		{hunt, []string{"std", cpuTime, own + "sim", matrix, own + "sim/run", phrase, own + "faults", own + "faults/near", own + "checker", advice, cause, input, startup, guestWiden, own + "internal/shrunk"},
 			"go test and simctl run, group and judge seeds alike"},
 		{own + "internal/analysis", []string{"std", own + "sim/run/...", own + "faults/...", own + "internal/shrunk", cause, reruns, overrun},
 			"go test and simctl analyze a failure alike"},

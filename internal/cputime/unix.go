@@ -1,14 +1,14 @@
 //go:build unix
 
-package hunt
+package cputime
 
 import (
 	"syscall"
 	"time"
 )
 
-// CPUTime is that of this process, and of its children that have ended, such as guests.
-func CPUTime() (total time.Duration) {
+// Used is the CPU time of this process, and of its children that have ended, such as guests.
+func Used() (total time.Duration) {
 	for _, who := range []int{syscall.RUSAGE_SELF, syscall.RUSAGE_CHILDREN} {
 		var u syscall.Rusage
 		if syscall.Getrusage(who, &u) == nil {
