@@ -55,10 +55,11 @@ func (g *raftGroup) state(server sim.Node) RaftState {
 	g.voted = g.voted || s.VotedFor != 0
 	g.committed = g.committed || s.CommitIndex > 0
 	require(s.TermAt != nil, "Raft.State must set TermAt")
-	require(!s.Leader || s.Term > 0, "Raft.State returned a leader in term 0; it must set Term")
 	require(!s.Leader || g.voted, "Raft.State returned a leader, but never a vote; it must set VotedFor")
 	require(int64(s.LastIndex) >= 0, "Raft.State returned a negative LastIndex; that of an empty log is 0")
 	require(s.LastIndex >= s.SnapshotIndex, "Raft.State returned a LastIndex below SnapshotIndex; it must count the snapshot's entries")
+	hasLaterEntry := s.Leader && s.Term == 0 && s.LastIndex > 0 && s.TermAt(s.LastIndex) > 0
+	require(!hasLaterEntry, "Raft.State returned a leader in term 0 with an entry of a later term; it must set Term")
 	if g.raft.changesVoters() {
 		require(!s.Leader || len(s.Voters) > 0, "Raft.State returned a leader without voters; with ChangeVoter or SetVoters it must set Voters")
 		require(!s.Leader || len(s.Voters) > 1, "Raft.State returned a leader with one voter; a leader must refuse a change that leaves fewer than two")
