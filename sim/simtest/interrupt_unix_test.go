@@ -41,7 +41,7 @@ func TestCtrlCKeepsTheViolationAndTheBestPlan(t *testing.T) {
 	for system, suffix := range map[string]string{"interrupted": "-small.yaml", "interrupted with inputs": ".yaml"} {
 		m := newModule(t)
 		m.flags = []string{"-test.v=false"}
-		output := m.fails(t, system, "", "linearizable violated at", "; shrinking store/testdata/sim/TestInChild/seed-",
+		output := m.fails(t, system, "", " violates linearizable; shrinking store/testdata/sim/TestInChild/seed-",
 			"replay: ", "Shrinking was cut short: the test was interrupted.", "continue: ")
 		if !slices.ContainsFunc(m.plans(t), func(name string) bool { return strings.HasSuffix(name, suffix) }) {
 			t.Errorf("%s: no plan among %v ends with %s", system, m.plans(t), suffix)

@@ -229,14 +229,15 @@ func TestARunIsKnownOnlyIfNothingInItIsNew(t *testing.T) {
 
 func TestANewCauseDoesNotShrinkToAKnownOne(t *testing.T) {
 	const single, repeated = "answered: single loss", "answered: repeated loss"
+	const enough = "SIM_SHRINK=200ms" // to find the smaller anomaly
 	m := newModule(t)
-	output := m.fails(t, "losing requests", quickly, "Single loss", "cause: "+repeated, "cause: "+single)
+	output := m.fails(t, "losing requests", enough, "Single loss", "cause: "+repeated, "cause: "+single)
 	m.know(t, pasted(t, output)) // of both plans
 	m.passes(t, "losing requests", "")
 
 	m = newModule(t)
 	m.know(t, accepting(single))
-	if output := m.fails(t, "losing requests", quickly, "Repeated loss", "cause: "+repeated); strings.Contains(output, "Single loss") {
+	if output := m.fails(t, "losing requests", enough, "Repeated loss", "cause: "+repeated); strings.Contains(output, "Single loss") {
 		t.Errorf("the counterexample shows the known cause:\n%s", output)
 	}
 }

@@ -133,7 +133,7 @@ func (r *runner) analyze(t testing.TB, o *Outcome, file string, budget time.Dura
 		return
 	}
 	shrinks := file != "" && budget > 0 && (!o.Result.Guests.Any() || !o.hangsForGood())
-	if shrinks && !shrunk.Name.MatchString(file) {
+	if shrinks && !o.hangsForGood() && !shrunk.Name.MatchString(file) {
 		r.sayAtOnce(t, o, file)
 	}
 	apart(func() {
@@ -146,7 +146,7 @@ func (r *runner) analyze(t testing.TB, o *Outcome, file string, budget time.Dura
 
 // sayAtOnce names a failure before it is shrunk. go test prints its report only at the end of the test, which may not come.
 func (r *runner) sayAtOnce(t testing.TB, o *Outcome, file string) {
-	fmt.Print(printable("simtest: %s: %s; shrinking %s\n", t.Name(), o.Findings[0].head(), r.site.fromRoot(file)))
+	fmt.Print(printable("simtest: %s violates %s; shrinking %s\n", t.Name(), o.Findings[0].Property, r.site.fromRoot(file)))
 }
 
 // mayRerun reports whether further runs can say more about a failure.
