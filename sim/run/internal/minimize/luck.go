@@ -66,6 +66,7 @@ type luck struct {
 
 	values     map[namedValue]bool // from large ranges
 	collisions int                 // among those
+	durations  int64               // that were drawn
 }
 
 // An allowance is the luck that a run may have.
@@ -79,7 +80,7 @@ func (l *luck) reset() {
 	for i := range l.series {
 		l.series[i] = series{key: l.series[i].key}
 	}
-	l.outage, l.collisions = 0, 0
+	l.outage, l.collisions, l.durations = 0, 0, 0
 	clear(l.values)
 }
 
@@ -128,20 +129,23 @@ func (s *series) split(streak int, hit bool, ppm int64) {
 	s.add(streak+1, !hit, million-ppm)
 }
 
-// pick adds one of n equally likely outcomes. Its streaks are of low values, of high ones, and of repetitions.
+// pick adds one of n equally likely outcomes to the streaks of low and of high values.
 func (s *series) pick(v, n int64) {
 	for i, eighths := range [...]int64{1, 4, 7} {
 		cut := min(max(n*eighths/8, 1), n-1)
 		s.split(2*i, v < cut, cut*million/n)
 	}
-	s.add(6, v+1 == s.previous, million/n)
+}
+
+// repeat adds a value of some probability to the streak of repetitions.
+func (s *series) repeat(v, ppm int64) {
+	s.add(6, v+1 == s.previous, ppm)
 	s.previous = v + 1
 }
 
-// noteValue counts the values from a large range that an earlier draw of their name has had.
-func (l *luck) noteValue(v namedValue, o *sim.Outcomes) {
-	const large = 1 << 16
-	if spreadOf(o) < large/keptOutcomes {
+// noteValue counts the values that an earlier draw of their name has had, if they are as rare as one of 65,536.
+func (l *luck) noteValue(v namedValue, ppm int64) {
+	if ppm > million>>16 {
 		return
 	}
 	if l.values[v] {
@@ -153,27 +157,42 @@ func (l *luck) noteValue(v namedValue, o *sim.Outcomes) {
 	l.values[v] = true
 }
 
+// rank gives a value its place among n equally likely ones, and says how likely the value itself is. A duration that
+// fills many places, such as the cap of a distribution, gets each of them in turn.
+func (l *luck) rank(o *sim.Outcomes, v int64) (place, n, ppm int64) {
+	switch {
+	case o.Kind == sim.Value:
+		const stride = 618_033 // a million over the golden ratio
+		l.durations++
+		place = int64(o.Dist.Below(time.Duration(v)))
+		ppm = int64(o.Dist.Below(time.Duration(v+1))) - place
+		return place + l.durations*stride%million*ppm/million, million, ppm
+	case o.N > million:
+		hi, lo := bits.Mul64(uint64(v), million)
+		scaled, _ := bits.Div64(hi, lo, uint64(o.N))
+		return int64(scaled), million, 0
+	}
+	return v, o.N, million / o.N
+}
+
 // noteDraw accounts for the value of a draw.
 func (l *luck) noteDraw(id *sim.Identity, o *sim.Outcomes, v int64) {
-	l.noteValue(namedValue{id.Name, v}, o)
-	n := o.N
-	switch {
-	case o.Kind == sim.Value && o.Dist.Min() < o.Dist.Max():
-		v, n = int64(o.Dist.Below(time.Duration(v))), million
-	case n > million:
-		hi, lo := bits.Mul64(uint64(v), million)
-		scaled, _ := bits.Div64(hi, lo, uint64(n))
-		v, n = int64(scaled), million
-	case n < 2 && o.Kind != sim.Chance:
+	keys := [...]seriesKey{{topic: topic{id.Name, id.Purpose}}, {topic: topic{id.Name, id.Purpose}, node: id.Node}}
+	if o.Kind == sim.Chance {
+		for _, key := range keys {
+			l.of(key).split(0, v == 1, int64(o.PPM))
+		}
 		return
 	}
-	for _, node := range [...]sim.NodeID{0, id.Node} {
-		s := l.of(seriesKey{topic: topic{id.Name, id.Purpose}, node: node})
-		if o.Kind == sim.Chance {
-			s.split(0, v == 1, int64(o.PPM))
-		} else {
-			s.pick(v, n)
-		}
+	place, n, ppm := l.rank(o, v)
+	if ppm == million { // it has no choice
+		return
+	}
+	l.noteValue(namedValue{id.Name, v}, ppm)
+	for _, key := range keys {
+		s := l.of(key)
+		s.pick(place, n)
+		s.repeat(v, ppm)
 	}
 }
 
