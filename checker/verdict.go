@@ -90,7 +90,7 @@ type Dependency struct {
 	// Inferred says that no read shows this order. Text gives the reason for it.
 	Inferred bool `json:"inferred,omitempty"`
 
-	// Missing is a sentence if the other's append is in no read, although a read began after its commit, or has another of
+	// Missing is a sentence if the other's append is in no read, although a read began after its commit, or its reader has another of
 	// its appends. Lost says that a read has a later append to the same key, so that it is not merely stale.
 	Missing string `json:"missing,omitempty"`
 	Lost    bool   `json:"lost,omitempty"`

@@ -118,6 +118,8 @@ func (c Cycle) headlineForm(name string) string {
 		return "long fork (" + name + "): readers see different orders"
 	case base == "G-single":
 		return name + ": %r misses an earlier write"
+	case name == "G0" && slices.ContainsFunc(c, func(e Edge) bool { return e.Inferred }):
+		return "G0: no order of the writes of %a fits the reads"
 	case name == "G0":
 		return "write cycle (G0): %a overwrite each other"
 	case name == "G1c":

@@ -55,10 +55,14 @@ func (a *analysis) markMiss(s scope, cycle []link, dependencies []checker.Depend
 			dependencies[i].Missing, dependencies[i].Lost = a.describeMiss(m), m.lost
 			return dependencies[i].Missing, m.reader
 		}
-		if s == (scope{writeCycles, unordered}) { // the next link begins with an append that was read
-			read := &a.writes[cycle[(i+1)%len(cycle)].older]
-			dependencies[i].Missing = a.describeHalf(read, &a.writes[l.newer])
-			return dependencies[i].Missing, a.keys[read.key].reader
+		if s != (scope{writeCycles, unordered}) {
+			continue
+		}
+		read, unread := &a.writes[cycle[(i+1)%len(cycle)].older], &a.writes[l.newer] // the next link begins with an append that was read
+		if reader := a.readerOfPart(read, unread); reader != none {
+			dependencies[i].Missing = fmt.Sprintf("%v read the %s that %v appended to %s, but not the %s that it appended to %s, and no read has that",
+				a.id(reader), short(read.value), a.id(read.txn), short(a.keys[read.key].name), short(unread.value), short(a.keys[unread.key].name))
+			return dependencies[i].Missing, reader
 		}
 	}
 	return "", none
@@ -70,7 +74,20 @@ func (a *analysis) describeMiss(m miss) string {
 		a.id(w.txn), short(w.value), short(a.keys[w.key].name), a.id(m.reader), shortRead(*m.read))
 }
 
-func (a *analysis) describeHalf(read, unread *write) string {
-	return fmt.Sprintf("%v read the %s that %v appended to %s, but no read has the %s that it appended to %s", a.id(a.keys[read.key].reader),
-		short(read.value), a.id(read.txn), short(a.keys[read.key].name), short(unread.value), short(a.keys[unread.key].name))
+// readerOfPart is a transaction that has read one append, and also the key of one that no read has; or none.
+func (a *analysis) readerOfPart(read, unread *write) node {
+	has, lacks := none, none
+	for s := range a.steps {
+		switch {
+		case s.read == nil || s.txn == read.txn:
+		case s.key == read.key && len(s.read.List) >= int(read.position):
+			has = s.txn
+		case s.key == unread.key:
+			lacks = s.txn
+		}
+		if has == lacks && has != none {
+			return has
+		}
+	}
+	return none
 }

@@ -26,7 +26,9 @@ func TestAMissingAppendComesFirst(t *testing.T) {
 		{[]string{"r x, append y 1", "r y, append x 1", "then: r x"}, // the cycle does not need the later read
 			"Write skew", "G2-item: c"},
 		{[]string{"append x 1, append y 1", "append x 2, append y 2", "r x [1 2], r y [2]"},
-			"Partial commit (G0): no read has a part of c1#1", "G0: c3#1 read the 1 that c1#1 appended to x, but no read has the 1 that it appended to y; "},
+			"Partial commit (G0): no read has a part of c1#1", "G0: c3#1 read the 1 that c1#1 appended to x, but not the 1 that it appended to y, and no read has that; "},
+		{[]string{"append x 1, append y 1", "append x 2, append y 2, r y [2]", "then: r x [1 2]"}, // y may be [2 1] in the end
+			"G0: no order of the writes of", "G0: c"},
 	} {
 		r := mustCheck(t, parse(c.history...)).Result(txn.StrictSerializable)
 		if headline := story.OfResult(r).Headline; !strings.HasPrefix(headline, c.headline) || !strings.HasPrefix(r.Detail, c.detail) {
