@@ -95,6 +95,7 @@ func TestStories(t *testing.T) {
 		{"commit from 1, of an old term", logs, `n1 true 1 1 [1]; n1 true 3 1 [1,1,3]; n1 true 3 2 [1,1,3]`, "commits-own-term!"},
 		{"snapshot from -1", logs, `n1 false 0 0 [] -1`, `the field "snapshot" has -1`},
 		{"commit from 0, inferred log", ends, `n1 true 1 0 0 0; n1 true 1 0 1 1; n1 true 2 0 1 1; n1 true 2 0 2 2; n1 true 2 1 2 2`, "commits-own-term, since"},
+		{"commit from 0, after a snapshot", logs, `n1 true 1 1 [1,1]; n1 true 1 1 [] 2 1; n1 true 3 1 [1,3] 2 1; n1 true 3 3 [1,3] 2 1`, "commits-own-term, since"},
 		{"last from -1", ends, `n1 false 0 0 -1`, `the field "last" has -1`},
 		{"terms from 0, first entry seen later", logs, `n1 true 0 0 []; n2 true 1 2 [0,1]`, ""},
 		{"terms from 0", logs, `n1 true 0 0 [0]; n2 true 1 2 [0,1]`, ""},

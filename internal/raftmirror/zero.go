@@ -39,7 +39,8 @@ func (n *numbering) noteTerms(state *observed.State) bool {
 func (g *Sampled) noteIndexes(id sim.NodeID, state *observed.State, shown *State) {
 	next := shown.CommitIndex + 1
 	g.servers.Of(id).ownIsNext = next <= shown.LastIndex && shown.TermAt(next) == shown.Term
-	g.numbering.fromOne = g.numbering.fromOne || shown.CommitIndex > 0 && shown.CommitIndex == shown.LastIndex
+	commit := g.servers.Of(id).latest.commit // that of shown may be a snapshot's index
+	g.numbering.fromOne = g.numbering.fromOne || commit > 0 && commit == shown.LastIndex
 	if observed.Text(state.Fields["commit"]) == "-1" {
 		g.cannotCheckOnce(`the latest committed entry, since "commit" has been -1; if the first entry has the index 0, add 1 to it`)
 	}
