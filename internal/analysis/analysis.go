@@ -171,7 +171,7 @@ func (r *Result) rank(s reduce.Subject, o Options) (overrun string) {
 func (r *Result) noteUnfinished(cutShort bool, overrun string, o Options) {
 	switch {
 	case overrun != "":
-		r.Unfinished.Stopped(overrun)
+		r.Unfinished.Overrun(overrun)
 	case cutShort || r.Why.Unusual == nil && o.Stop():
 		r.Unfinished.Stopped(o.LaterStopped())
 	case o.Rank && !r.Small.Guests.Any():

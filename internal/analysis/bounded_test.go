@@ -7,7 +7,10 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/evidence"
 	"distsim/scenarios"
+	"distsim/sim"
+	"distsim/sim/run"
 	"distsim/sim/run/causes"
 	"distsim/sim/run/reduce"
 	"distsim/sim/run/triage"
@@ -38,5 +41,21 @@ func TestAnOverrunKeepsTheFailureAndSaysWhy(t *testing.T) {
 	}
 	if !r.Small.Verdict().Broken() || r.Search.Runs > 20 {
 		t.Errorf("got %v after %d runs, want the failure after a few", r.Small.Verdict(), r.Search.Runs)
+	}
+}
+
+func TestASearchOfSchedulesEarnsTheTimeForItsRecords(t *testing.T) {
+	s := begin(&run.Result{}, -time.Hour)
+	stop := s.stop(func() bool { return false })
+	subject := s.subject(reduce.Subject{Run: func(faults.Plan, run.Options) (*run.Result, error) {
+		if stop() {
+			t.Error("it is stopped before its records have counted")
+		}
+		r := &run.Result{Trace: &sim.Trace{}}
+		r.Minimized.Work = 1 << 32
+		return r, nil
+	}})
+	if _, err := subject.Run(faults.Plan{}, run.Options{Shortcuts: evidence.Shortcuts{Minimize: &evidence.Minimize{}}}); err != nil || stop() {
+		t.Errorf("got %v and the reason %q, want the search to go on", err, s.guard.Reason())
 	}
 }

@@ -37,6 +37,11 @@ func (u *Unfinished) Stopped(why string) {
 	u.note("The explanation and the ranking of unusual steps were cut short: %s.", why)
 }
 
+// Overrun notes why one of the steps after shrinking has ended early.
+func (u *Unfinished) Overrun(why string) {
+	u.note("The analysis after shrinking was cut short: %s.", why)
+}
+
 // Baseline notes why the runs that simctl fixed compares with were cut short, unless that is "".
 func (u *Unfinished) Baseline(why string) {
 	if why != "" {

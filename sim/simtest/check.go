@@ -147,8 +147,10 @@ func (h *search) drawPlans(t *testing.T, property func(*rapid.T)) {
 	})
 	must(t, h.aborted)
 	if h.failing != nil {
-		h.dropProvisional()
-		h.reportFailure(t, h.failing, func(o *Outcome, note string) string { return h.withSmall(t, o, note) })
+		h.reportFailure(t, h.failing, func(o *Outcome, note string) string {
+			h.dropProvisional()
+			return h.withSmall(t, o, note)
+		})
 	}
 	if !passed && !h.hunt.Stopped() {
 		h.hunt.Halt()

@@ -74,6 +74,7 @@ func (h *search) tryCase(t *rapid.T, name string, find func() *failure) {
 	case known:
 	case h.final != nil:
 		t.Skip(h.whyNotRun())
+	case h.secured && interrupts.came():
 	default:
 		f = find()
 	}
@@ -139,7 +140,7 @@ func (h *search) secure(o *Outcome) {
 	h.sayAtOnce(h.t, o, file)
 }
 
-// dropProvisional precedes the report, which saves the plan that rapid has arrived at.
+// dropProvisional comes just before the plan is saved that rapid has arrived at.
 func (h *search) dropProvisional() {
 	if h.provisional != "" {
 		os.Remove(h.provisional)
@@ -216,13 +217,16 @@ func (h *search) reduced(t testing.TB, f *failure, budget, limit time.Duration) 
 			return
 		}
 		end := time.Now().Add(limit)
-		subject, stop := analysis.Bounded(h.subject(t), failed, func() bool { return interrupts.came() || time.Now().After(end) })
+		subject, stop, overrun := analysis.Bounded(h.subject(t), failed, func() bool { return interrupts.came() || time.Now().After(end) })
 		search := reduce.Options{Budget: work(budget), Stop: stop}
 		if h.hunt.MustKeep() {
 			subject, failed = cause.Only(subject, failed, s.Property, s.Narrow)
 		}
 		if small, err := triage.Run(subject, failed, triage.Options{Property: s.Property, Search: search}); err == nil {
 			f = &failure{plan: small.Search.Plan, text: f.text}
+		}
+		if overrun() != "" {
+			logf(t, "simtest: the removal of faults was cut short: %s", overrun())
 		}
 	})
 	return f
