@@ -13,6 +13,15 @@ type compiler struct {
 	player *player
 	plan   faults.Plan
 	drawn  map[sim.Identity]int64 // what the seed says about messages and syncs
+
+	origins map[sim.Identity]uint64 // of the values of overridden draws; may be nil
+}
+
+func (c *compiler) overrideDraw(o faults.Override, origin uint64) {
+	if c != nil && c.origins != nil {
+		c.origins[o.ID] = origin
+	}
+	c.override(o)
 }
 
 func (c *compiler) override(o faults.Override) {

@@ -13,8 +13,22 @@ type draw struct {
 	value    int64
 	purpose  sim.Purpose
 	duration bool
-	seeded   bool // the plan's seed gives this value to some draw, which may be another one by now
-	fresh    bool // the next run draws it again
+	origin   uint64 // of the draw that the plan's seed gives this value to, which may be another one by now; 0: there is none
+	seeded   bool   // it still is exactly that value
+	fresh    bool   // the next run draws it again
+}
+
+// originOf names a draw in a word that is not 0.
+func originOf(id sim.Identity) uint64 { return sim.Draw(0, id) | 1 }
+
+// origins are those of the values that a run has used. Two nodes that get the same values of the seed would tie in every round.
+type origins map[uint64]bool
+
+// reuses enters an origin, and reports whether it was there before.
+func (all origins) reuses(origin uint64) bool {
+	known := origin != 0 && all[origin]
+	all[origin] = true
+	return known
 }
 
 // A named value is what two draws have in common if they collide.
@@ -46,13 +60,15 @@ func (p *player) Choose(id sim.Identity, o sim.Outcomes, drawn int64) int64 {
 	}
 	s := &p.out[len(p.out)-1]
 	d := draw{name: id.Name, purpose: id.Purpose, value: drawn, duration: o.Kind == sim.Value}
-	p.decide(&d, &o, s.draws)
-	d.seeded = d.seeded || d.value == drawn
-	if d.value != drawn {
-		p.compiler.override(faults.Override{ID: id, Kind: o.Kind, Value: d.value})
-	}
-	if p.walk == nil { // a walk selects no draws
+	if p.walk != nil { // it selects no draws
+		d.value = p.sample(&o)
+	} else {
+		d.origin, d.seeded = originOf(id), true
+		p.decide(&d, &o, s.draws)
 		p.luck.noteDraw(&id, &o, d.value)
+	}
+	if d.value != drawn {
+		p.compiler.overrideDraw(faults.Override{ID: id, Kind: o.Kind, Value: d.value}, d.origin)
 	}
 	p.draws = append(p.draws, d)
 	s.draws = p.draws[len(p.draws)-len(s.draws)-1:]
@@ -61,19 +77,25 @@ func (p *player) Choose(id sim.Identity, o sim.Outcomes, drawn int64) int64 {
 
 // decide replaces the seed's value of a draw with the one that the running step lists. The step has made some draws before.
 func (p *player) decide(d *draw, o *sim.Outcomes, before []draw) {
-	switch w := p.listed(d); {
-	case w == nil && !p.redraw:
-	case w == nil || w.fresh:
-		d.value = p.sample(o)
+	w := p.listed(d)
+	again := false
+	switch {
+	case w == nil:
+		again = p.redraw
+	case w.fresh:
+		again = true
 	case d.purpose != sim.ForValue && o.Kind == sim.Pick: // of what a crash keeps, the most there is
-		d.value = min(w.value, o.N-1)
+		d.value, d.origin, d.seeded = min(w.value, o.N-1), 0, false
 	case !gives(o, w.value):
-		d.value = p.sample(o)
-	case w.seeded && w.value != d.value:
+		again = true
+	case w.seeded && w.origin != d.origin:
 		d.value = p.moved(w, o, before)
-		d.seeded = d.value == w.value
+		d.origin, d.seeded = w.origin, d.value == w.value
 	default:
-		d.value = w.value
+		d.value, d.origin, d.seeded = w.value, w.origin, w.seeded
+	}
+	if again || p.origins.reuses(d.origin) {
+		d.value, d.origin, d.seeded = p.sample(o), 0, false
 	}
 }
 

@@ -125,14 +125,14 @@ func (c *candidate) replay() manner {
 
 // confirm compiles a candidate, and reports whether its plan fails under the ordinary scheduler.
 func (j *judge) confirm(c *candidate) (r result, ok bool) {
-	j.compiler = &compiler{player: &j.player, plan: j.base.Clone(), drawn: map[sim.Identity]int64{}}
+	j.compiler = &compiler{player: &j.player, plan: j.base.Clone(), drawn: map[sim.Identity]int64{}, origins: map[sim.Identity]uint64{}}
 	ok = j.fails(c.steps, c.replay())
-	plan := j.compiler.plan
+	plan, moved := j.compiler.plan, j.compiler.origins
 	j.compiler = nil
 	if !ok {
 		return r, false
 	}
-	r, ok = j.measure(plan)
+	r, ok = j.measure(plan, moved)
 	return r, ok && r.steps*stepCost <= c.cost+c.cost/4+3*stepCost // or else it fails in some other way
 }
 
@@ -140,17 +140,21 @@ func (j *judge) confirm(c *candidate) (r result, ok bool) {
 type result struct {
 	plan  faults.Plan
 	steps int
+
+	moved  map[sim.Identity]uint64 // the origins of its overridden draws
+	reused int                     // how often it has used one again before it fails
 }
 
 // measure runs a plan under the ordinary scheduler.
-func (j *judge) measure(plan faults.Plan) (r result, fails bool) {
+func (j *judge) measure(plan faults.Plan, moved map[sim.Identity]uint64) (r result, fails bool) {
 	var c counter
-	v := j.count(j.system(&plan, &How{Patience: fullPatience, Observer: &c, Begin: func(Stage) { c = counter{} }, Chooser: c.watch}))
+	v := j.count(j.system(&plan, &How{Patience: fullPatience, Observer: &c, Begin: func(Stage) { c = counter{moved: moved, origins: origins{}} }, Chooser: c.watch}))
 	if v.Stalled {
 		v.Record = c.endOfFaults
 	}
 	steps, _ := slices.BinarySearch(c.steps, v.Record+1)
-	return result{plan, steps}, v.Fails && !(c.lateFault && j.whole)
+	reused, _ := slices.BinarySearch(c.reuses, v.Record+1)
+	return result{plan, steps, moved, reused}, v.Fails && !(c.lateFault && j.whole)
 }
 
 // A counter is an observer that lists the records of deliveries, timers, crashes and restarts.
@@ -159,6 +163,11 @@ type counter struct {
 	endOfFaults uint64
 	healed      bool
 	lateFault   bool // an override has lost or delayed something after the fault phase
+
+	moved   map[sim.Identity]uint64 // as in a result
+	origins origins                 // nil before the fault phase
+	latest  uint64                  // record
+	reuses  []uint64                // the records after which a draw has had the origin of an earlier one
 }
 
 // watch implements How.Chooser.
@@ -169,14 +178,28 @@ func (c *counter) watch(ofPlan sim.Chooser) sim.Chooser {
 	return sim.ChooserFunc(func(id sim.Identity, o sim.Outcomes, drawn int64) int64 {
 		v := ofPlan.Choose(id, o, drawn)
 		c.lateFault = c.lateFault || c.healed && v > drawn && id.Purpose != sim.ForValue
+		if c.origins != nil && id.Purpose == sim.ForValue && id.Subject == sim.OfNode {
+			c.noteDraw(id, v != drawn)
+		}
 		return v
 	})
+}
+
+func (c *counter) noteDraw(id sim.Identity, overridden bool) {
+	origin := originOf(id)
+	if overridden {
+		origin = c.moved[id]
+	}
+	if c.origins.reuses(origin) {
+		c.reuses = append(c.reuses, c.latest)
+	}
 }
 
 func (c *counter) Record(seq uint64, r *sim.Core) {
 	if r.Kind == sim.KindDeliver || r.Kind == sim.KindTimer || r.Kind == sim.KindCrash || r.Kind == sim.KindBoot && r.Inc > 1 {
 		c.steps = append(c.steps, seq)
 	}
+	c.latest = seq
 	c.healed = c.healed || r.Kind == sim.KindPhase
 	if !c.healed {
 		c.endOfFaults = seq

@@ -44,7 +44,7 @@ func kinds(list string) (all []faults.Kind) {
 var examples = []example{
 	{"a crash", noSync, "kept", kinds("crash pause loss straggler"), nil, 5, "crash: {target: n1}"},
 	{"no fault but crashes", noSync, "kept", kinds("crash"), nil, 7, "crash: {target: n1}"},
-	{"a panic", noSync, "panic", kinds("crash pause loss"), nil, 6, "crash: {target: n1}"},
+	{"a panic", noSync, "panic", kinds("crash pause loss"), nil, 5, "crash: {target: n1}"},
 	{"limits on who is down", noSync, "kept", kinds("crash pause loss"), func(s *run.System) {
 		s.Model.MaxDown, s.Model.Protected, s.Model.MinDowntime = 2, []sim.NodeID{backup}, 300*ms
 	}, 12, "pause: {target: n3}"},
@@ -62,8 +62,8 @@ var examples = []example{
 			return []faults.Entry{{Fault: faults.Crash{Target: faults.On(primary), Model: sim.KeepAll, BeforeEffect: 2}, After: step, For: 200 * ms}}
 		}
 	}, 4, "before_effect: 2"},
-	{"FIFO links", trustsLink, "intact", kinds("partition pause hold loss"), func(s *run.System) { s.World.Net.FIFO = true }, 7, "partition"},
-	{"a drifting clock", noMargin, "backed", kinds("clock_drift pause loss partition"), nil, 6, "clock_drift"},
+	{"FIFO links", trustsLink, "intact", kinds("partition pause hold loss"), func(s *run.System) { s.World.Net.FIFO = true }, 6, "partition"},
+	{"a drifting clock", noMargin, "backed", kinds("clock_drift pause loss partition"), nil, 7, "clock_drift"},
 	{"an audit", noSync, "audited", kinds("crash pause loss"), nil, 9, "max_chaos"},
 	{"work that stays open", noRetry, run.RestProperty, kinds("pause loss partition"), nil, 4, "lost: true"},
 	{"a lossy network", noRetry, run.RestProperty, kinds("pause"), func(s *run.System) { s.World.Net.Loss = 50_000 }, 4, "lost: true"},

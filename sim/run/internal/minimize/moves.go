@@ -33,7 +33,7 @@ var moves = []move{
 	{(*edit).dropIdle, 10, false},
 	{(*edit).calm, 1, false},
 	{(*edit).changeFault, 2, false},
-	{(*edit).timing, 1, true},
+	{(*edit).timing, 4, true},
 	{(*edit).postpone, 3, true},
 	{(*edit).closeGap, 2, true},
 	{(*edit).redrive, 2, true},
@@ -216,8 +216,11 @@ func (e *edit) changeFault() {
 	}
 }
 
-// timing has some durations of the stretch drawn again.
+// timing has some durations drawn again. It leaves out the timers that cause nothing, since they may no longer be due.
 func (e *edit) timing() {
+	if e.random.oneIn(2) {
+		e.from, e.to = e.boots, len(e.list)
+	}
 	part := e.withBoots()
 	for i := range part {
 		x := &part[i]
@@ -226,6 +229,8 @@ func (e *edit) timing() {
 			x.draws[j].fresh = x.draws[j].duration && e.random.oneIn(2)
 		}
 	}
+	e.dropUnheard(func(x *step) bool { return x.kind == timer && x.node.IsServer() })
+	e.m.hasty = true
 }
 
 // rest changes which nodes may be paused.

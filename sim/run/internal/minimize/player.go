@@ -80,9 +80,10 @@ type player struct {
 	freed    sim.Time       // when that last fell below the limit; the model counts the instant at which a fault ends
 	entries  []faults.Entry // the faults that have ended
 
-	draws  []draw // memory for those of out
-	wanted []draw // of the running step
-	drawn  uint64 // a set of those that it has had
+	draws   []draw  // memory for those of out
+	origins origins // of those
+	wanted  []draw  // of the running step
+	drawn   uint64  // a set of those that it has had
 }
 
 // stepFacts are what only the player needs to know about a step that has run.
@@ -179,7 +180,9 @@ func (p *player) reset(s Stage) {
 	p.causes, p.deadlines, p.waits = p.causes[:0], p.deadlines[:0], p.waits[:0]
 	p.overtaken, p.overtook, p.owed = p.overtaken[:0], none, 0
 	p.luck.reset()
+	clear(p.origins)
 	if p.all == nil {
+		p.origins = origins{}
 		p.all = make([]node, len(p.nodes))
 		p.byPlace = make([]*node, 2*len(p.nodes)+2)
 	}

@@ -94,10 +94,11 @@ func prune[T any](s *search, list func(*faults.Plan) *[]T) {
 	}
 }
 
-// accept makes a plan the result if it fails after no more steps.
+// accept makes a plan the result if it fails after no more steps. Without its override, a draw may get a value of
+// the seed that another one has taken. Once is no streak.
 func (s *search) accept(plan faults.Plan) bool {
-	r, fails := s.measure(plan)
-	if !fails || r.steps > s.result.steps {
+	r, fails := s.measure(plan, s.result.moved)
+	if !fails || r.steps > s.result.steps || r.reused > max(s.result.reused, 1) {
 		return false
 	}
 	s.result = r

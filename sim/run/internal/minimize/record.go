@@ -144,7 +144,11 @@ func (r *recorder) Choose(id sim.Identity, o sim.Outcomes, drawn int64) int64 {
 	if !ok || !isDraw(&id, &o) {
 		return v
 	}
-	r.steps[i].draws = append(r.steps[i].draws, draw{name: id.Name, purpose: id.Purpose, value: v, seeded: v == drawn})
+	d := draw{name: id.Name, purpose: id.Purpose, value: v}
+	if v == drawn {
+		d.origin, d.seeded = originOf(id), true
+	}
+	r.steps[i].draws = append(r.steps[i].draws, d)
 	if key := (namedValue{id.Name, v}); spreadOf(&o) > 0 {
 		_, seen := r.limits.collided[key]
 		r.limits.collided[key] = seen

@@ -129,10 +129,10 @@ func (s *search) allowLuck() {
 func (s *search) isTooEarly() bool {
 	early := s.base
 	early.MinChaos, early.MaxChaos = 0, 1
-	if _, fails := s.measure(early); !fails {
+	if _, fails := s.measure(early, nil); !fails {
 		return false
 	}
-	_, fails := s.measure(s.base)
+	_, fails := s.measure(s.base, nil)
 	return !fails
 }
 
@@ -188,7 +188,8 @@ func (s *search) minimize() bool {
 		if s.best.steps != nil && idle >= s.patience() {
 			return true
 		}
-		if (idle%2 == 1 || s.current.debt > 0) && s.spent+descent*3/2 < s.until { // another path may end lower
+		stuck := s.current.debt >= 2*len(s.current.steps)                                  // with debts that no small change repays
+		if stuck || (idle%2 == 1 || s.current.debt > 0) && s.spent+descent*3/2 < s.until { // another path may end lower
 			s.current = s.first
 		}
 		s.skipsMessages = round%2 == 1

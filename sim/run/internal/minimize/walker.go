@@ -59,7 +59,7 @@ func (w *Walker) Next() bool {
 func (w *Walker) again() bool {
 	const mostSteps = 6000 // for nodes that keep each other busy
 	w.random = w.seed
-	return w.fails(nil, manner{walk: &w.walk, redraw: true, lucky: w.evenly, strictTo: unlimited, limit: mostSteps * stepCost})
+	return w.fails(nil, manner{walk: &w.walk, lucky: w.evenly, strictTo: unlimited, limit: mostSteps * stepCost})
 }
 
 // Compile runs the latest schedule again, and writes its plan. It does so even if the run ends the goroutine.
