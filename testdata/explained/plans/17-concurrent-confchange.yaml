@@ -3,138 +3,132 @@ scenario: raft-membership
 params: {nodes: 5, clients: 1, keys: 4, ops: 200, reads: log, prevote: true, checkquorum: true, handover: 0s, batch: 64, window: 0, snapshots: 20, chunk: 65536, trailing: 0, every: 200ms, mix: all, pace: steady, scale: 1}
 seed: 312
 semantics: 6
-min_chaos: 875.506013ms
+min_chaos: 786.038965ms
 calm: true
 faults:
   - pause: {target: n4} # only keeps the node idle
-    at: 203.469135ms
-    for: 672.036878ms
-  - pause: {target: n1} # after step 14
-    at: 346.064663ms
-    for: 49.59877ms
-  - pause: {target: n1} # after step 23
-    at: 445.663433ms
-    for: 100.90527ms
-  - pause: {target: n2} # after step 30
-    at: 607.789485ms
-    for: 267.716528ms
+    at: 209.389084ms
+    for: 576.649881ms
+  - pause: {target: n1} # after step 32
+    at: 469.179983ms
+    for: 316.858982ms
 overrides:
-  - draw: {node: n1, kind: "raft/election timeout", k: 1} # at the start
-    value: 190.056583ms
   - draw: {node: n2, kind: "raft/election timeout", k: 1} # at the start
-    value: 198.606849ms
+    value: 180.99408ms
   - draw: {node: n4, kind: "raft/election timeout", k: 1} # at the start
-    value: 203.469135ms
-  - draw: {node: n5, kind: "raft/election timeout", k: 1} # at the start
-    value: 285.729746ms
-  - sync: {node: n1, file: raft/log, k: 1} # in step 3
+    value: 209.389084ms
+  - draw: {node: n2, kind: "raft/election timeout", k: 3} # in step 5
+    value: 185.094467ms
+  - sync: {node: n2, file: raft/log, k: 1} # in step 5
     latency: 500µs
-  - sync: {node: n1, file: directory, k: 1} # in step 3
+  - sync: {node: n2, file: directory, k: 1} # in step 5
     latency: 500µs
-  - sync: {node: n3, file: raft/log, k: 1} # in step 5
+  - sync: {node: n3, file: raft/log, k: 1} # in step 7
     latency: 500µs
-  - sync: {node: n3, file: directory, k: 1} # in step 5
+  - sync: {node: n3, file: directory, k: 1} # in step 7
     latency: 500µs
-  - draw: {node: n1, kind: "several members", k: 1} # in step 17
-    value: 1
-  - draw: {node: n1, kind: member, k: 2} # in step 17
+  - draw: {node: n2, kind: member, k: 6} # in step 26
     value: 0
-  - draw: {node: n1, kind: "raft/election timeout", k: 4} # in step 34
-    value: 173.437309ms
-  - sync: {node: n1, file: raft/log, k: 7} # in step 38
+  - draw: {node: n2, kind: member, k: 7} # in step 36
+    value: 0
+  - draw: {node: n2, kind: "several members", k: 2} # in step 36
+    value: 0
+  - draw: {node: n2, kind: "raft/election timeout", k: 4} # in step 37
+    value: 171.015723ms
+  - sync: {node: n2, file: raft/log, k: 7} # in step 42
     latency: 500µs
-  - sync: {node: n5, file: raft/log, k: 1} # in step 40
+  - sync: {node: n5, file: raft/log, k: 1} # in step 44
     latency: 500µs
-  - sync: {node: n5, file: directory, k: 1} # in step 40
+  - sync: {node: n5, file: directory, k: 1} # in step 44
     latency: 500µs
-  - message: {from: n1, to: n2, type: raft/raft.PreVoteRequest, k: 1} # sent in step 1
+  - message: {from: n2, to: n1, type: raft/raft.PreVoteRequest, k: 1} # sent in step 1
     lost: true
-  - message: {from: n1, to: n3, type: raft/raft.PreVoteRequest, k: 1} # step 2; sent in step 1
-    latency: 1.00202ms
-  - message: {from: n3, to: n1, type: raft/raft.PreVoteReply, k: 1} # step 3; sent in step 2
-    latency: 1.00202ms
-  - message: {from: n1, to: n2, type: raft/raft.VoteRequest, k: 1} # sent in step 3
+  - message: {from: n2, to: n3, type: raft/raft.PreVoteRequest, k: 1} # step 4; sent in step 1
+    latency: 23.529161ms
+  - message: {from: n1, to: n2, type: raft/raft.PreVoteRequest, k: 1} # sent in step 2
     lost: true
-  - message: {from: n1, to: n3, type: raft/raft.VoteRequest, k: 1} # step 5; sent in step 3
-    latency: 1.00202ms
-  - message: {from: n3, to: n1, type: raft/raft.VoteReply, k: 1} # step 7; sent in step 5
-    latency: 1.00202ms
-  - message: {from: n1, to: n2, type: raft/raft.Append, k: 1} # step 8; sent in step 7
-    latency: 1.00202ms
-  - message: {from: n1, to: n3, type: raft/raft.Append, k: 1} # sent in step 7
+  - message: {from: n1, to: n3, type: raft/raft.PreVoteRequest, k: 1} # sent in step 2
     lost: true
-  - message: {from: n2, to: n1, type: raft/raft.AppendReply, k: 1} # step 14; sent in step 8
-    latency: 98.5ms
-  - message: {from: n1, to: n2, type: raft/raft.Append, k: 2} # sent in step 11
+  - message: {from: n3, to: n2, type: raft/raft.PreVoteReply, k: 1} # step 5; sent in step 4
+    latency: 1ms
+  - message: {from: n2, to: n1, type: raft/raft.VoteRequest, k: 1} # sent in step 5
     lost: true
-  - message: {from: n1, to: n3, type: raft/raft.Append, k: 2} # sent in step 11
+  - message: {from: n2, to: n3, type: raft/raft.VoteRequest, k: 1} # step 7; sent in step 5
+    latency: 1ms
+  - message: {from: n3, to: n2, type: raft/raft.VoteReply, k: 1} # step 9; sent in step 7
+    latency: 1ms
+  - message: {from: n3, to: n2, type: raft/raft.AppendReply, k: 1} # step 21; sent in step 12
+    latency: 178.138498ms
+  - message: {from: n1, to: n2, type: raft/raft.AppendReply, k: 1} # sent in step 11
     lost: true
-  - message: {from: n1, to: n2, type: raft/raft.Append, k: 3} # sent in step 13
+  - message: {from: n2, to: n1, type: raft/raft.Append, k: 2} # sent in step 15
     lost: true
-  - message: {from: n1, to: n3, type: raft/raft.Append, k: 3} # sent in step 13
+  - message: {from: n2, to: n3, type: raft/raft.Append, k: 2} # sent in step 15
+    lost: true
+  - message: {from: n2, to: n1, type: raft/raft.Append, k: 3} # sent in step 16
+    lost: true
+  - message: {from: n2, to: n3, type: raft/raft.Append, k: 3} # sent in step 16
     lost: true
   - message: {from: c1, to: n2, type: kv.Request, k: 1} # not within the steps
     lost: true
-  - message: {from: n1, to: n2, type: raft/raft.Append, k: 4} # sent in step 15
+  - message: {from: n2, to: n1, type: raft/raft.Append, k: 4} # sent in step 17
     lost: true
-  - message: {from: n1, to: n3, type: raft/raft.Append, k: 4} # sent in step 15
+  - message: {from: n2, to: n3, type: raft/raft.Append, k: 4} # sent in step 17
     lost: true
-  - message: {from: n2, to: n1, type: raft/raft.PreVoteRequest, k: 1} # sent in step 16
+  - message: {from: n1, to: n2, type: raft/raft.PreVoteRequest, k: 2} # sent in step 19
     lost: true
-  - message: {from: n2, to: n3, type: raft/raft.PreVoteRequest, k: 1} # step 18; sent in step 16
-    latency: 1.00202ms
-  - message: {from: n1, to: n2, type: raft/raft.Append, k: 5} # sent in step 17
+  - message: {from: n1, to: n2, type: raft/raft.VoteRequest, k: 1} # sent in step 22
     lost: true
-  - message: {from: n1, to: n5, type: raft/raft.Append, k: 1} # sent in step 17
+  - message: {from: n1, to: n2, type: raft/raft.Append, k: 1} # sent in step 29
     lost: true
-  - message: {from: n3, to: n2, type: raft/raft.PreVoteReply, k: 1} # step 20; sent in step 18
-    latency: 16.345517ms
-  - message: {from: n2, to: n1, type: raft/raft.VoteRequest, k: 1} # sent in step 20
+  - message: {from: n1, to: n3, type: raft/raft.Append, k: 1} # sent in step 29
     lost: true
-  - message: {from: n2, to: n3, type: raft/raft.VoteRequest, k: 1} # step 22; sent in step 20
-    latency: 1.00202ms
-  - message: {from: n3, to: n2, type: raft/raft.VoteReply, k: 1} # step 26; sent in step 22
-    latency: 142.766396ms
-  - message: {from: n1, to: n2, type: raft/raft.Append, k: 6} # sent in step 25
+  - message: {from: n2, to: n3, type: raft/raft.Append, k: 5} # sent in step 26
     lost: true
-  - message: {from: n1, to: n3, type: raft/raft.Append, k: 5} # sent in step 25
+  - message: {from: n2, to: n5, type: raft/raft.Append, k: 1} # sent in step 26
     lost: true
-  - message: {from: n1, to: n5, type: raft/raft.Append, k: 2} # sent in step 25
+  - message: {from: n2, to: n1, type: raft/raft.Append, k: 5} # sent in step 27
     lost: true
-  - message: {from: n2, to: n1, type: raft/raft.Append, k: 1} # sent in step 26
+  - message: {from: n2, to: n3, type: raft/raft.Append, k: 6} # sent in step 27
     lost: true
-  - message: {from: n2, to: n3, type: raft/raft.Append, k: 1} # sent in step 26
+  - message: {from: n2, to: n5, type: raft/raft.Append, k: 2} # sent in step 27
     lost: true
-  - message: {from: n1, to: n5, type: raft/raft.Append, k: 3} # sent in step 28
+  - message: {from: n1, to: n2, type: raft/raft.Append, k: 2} # sent in step 32
     lost: true
-  - message: {from: n1, to: n3, type: raft/raft.Append, k: 6} # sent in step 29
+  - message: {from: n1, to: n3, type: raft/raft.Append, k: 2} # sent in step 32
     lost: true
-  - message: {from: n1, to: n5, type: raft/raft.Append, k: 4} # sent in step 29
+  - message: {from: n2, to: n1, type: raft/raft.Append, k: 6} # sent in step 31
     lost: true
-  - message: {from: n1, to: n2, type: raft/raft.Append, k: 7} # sent in step 29
+  - message: {from: n2, to: n3, type: raft/raft.Append, k: 7} # sent in step 31
+    lost: true
+  - message: {from: n2, to: n5, type: raft/raft.Append, k: 3} # sent in step 31
+    lost: true
+  - message: {from: n2, to: n3, type: raft/raft.Append, k: 8} # sent in step 33
+    lost: true
+  - message: {from: n2, to: n5, type: raft/raft.Append, k: 4} # sent in step 33
+    lost: true
+  - message: {from: n2, to: n3, type: raft/raft.Append, k: 9} # sent in step 34
+    lost: true
+  - message: {from: n2, to: n5, type: raft/raft.Append, k: 5} # sent in step 34
+    lost: true
+  - message: {from: n2, to: n5, type: raft/raft.Append, k: 6} # sent in step 36
+    lost: true
+  - message: {from: n3, to: n2, type: raft/raft.PreVoteRequest, k: 1} # sent in step 39
     lost: true
   - message: {from: c1, to: n3, type: kv.Request, k: 1} # not within the steps
     lost: true
-  - message: {from: n3, to: n1, type: raft/raft.PreVoteRequest, k: 1} # sent in step 32
+  - message: {from: n2, to: n3, type: raft/raft.PreVoteRequest, k: 2} # sent in step 40; only keeps its receiver idle
     lost: true
-  - message: {from: n1, to: n3, type: raft/raft.Append, k: 7} # sent in step 31
-    lost: true
-  - message: {from: n1, to: n5, type: raft/raft.Append, k: 5} # sent in step 31
-    lost: true
-  - message: {from: n3, to: n1, type: raft/raft.PreVoteRequest, k: 2} # not within the steps
-    lost: true
-  - message: {from: n1, to: n3, type: raft/raft.PreVoteRequest, k: 2} # sent in step 36; only keeps its receiver idle
-    lost: true
-  - message: {from: n1, to: n5, type: raft/raft.PreVoteRequest, k: 1} # step 37; sent in step 36
+  - message: {from: n2, to: n5, type: raft/raft.PreVoteRequest, k: 1} # step 41; sent in step 40
     latency: 1ms
-  - message: {from: n5, to: n1, type: raft/raft.PreVoteReply, k: 1} # step 38; sent in step 37
+  - message: {from: n5, to: n2, type: raft/raft.PreVoteReply, k: 1} # step 42; sent in step 41
     latency: 1ms
-  - message: {from: n1, to: n5, type: raft/raft.VoteRequest, k: 1} # step 40; sent in step 38
+  - message: {from: n2, to: n5, type: raft/raft.VoteRequest, k: 1} # step 44; sent in step 42
     latency: 1ms
-  - message: {from: n5, to: n1, type: raft/raft.VoteReply, k: 1} # step 42; sent in step 40
+  - message: {from: n5, to: n2, type: raft/raft.VoteReply, k: 1} # step 46; sent in step 44
     latency: 1ms
 workload: []
-expect: {verdict: violated, properties: {raft.one-leader-per-term: violated}, causes: ["raft.one-leader-per-term: … became leader of term …, which already had the leader …"], near: {broken: 0, of: 100, distinct: true}, futures: {broken: 10, of: 2382, distinct: true, after: 314, hash: b5eb7f7369d83c95}, original: found.yaml, hash: d0185e827bb21b26, build: merged.exe, plan: e0c4fd14b4febe2a}
+expect: {verdict: violated, properties: {raft.one-leader-per-term: violated}, causes: ["raft.one-leader-per-term: … became leader of term …, which already had the leader …"], near: {broken: 0, of: 100, distinct: true}, futures: {broken: 10, of: 2382, distinct: true, after: 314, hash: b5eb7f7369d83c95}, original: found.yaml, hash: ba824897cab6cf5d, build: merged.exe, plan: 2566a6250151e42b}
 unpinned: # another run with this failure, for regression tests and simctl fixed
   params: {nodes: 5, clients: 1, keys: 4, ops: 200, reads: log, prevote: true, checkquorum: true, handover: 0s, batch: 64, window: 0, snapshots: 20, chunk: 65536, trailing: 0, every: 200ms, mix: all, pace: steady, scale: 1}
   seed: 312

@@ -3,70 +3,59 @@ scenario: lock-fencing
 params: {clients: 4, locks: 2, ops: 120, ttl: 1s, bound: 50000, snapshots: 0, pauses: 3}
 seed: 1
 semantics: 6
-min_chaos: 1.309273155s
+min_chaos: 1.286936435s
 calm: true
 faults:
+  - pause: {target: n1} # after step 19
+    at: 267.315913ms
+    for: 127.465263ms
   - pause: {target: n3} # only keeps the node idle
-    at: 284.919916ms
-    for: 808.582361ms
-  - pause: {target: n1} # after step 25
-    at: 303.554188ms
-    for: 224.151493ms
+    at: 434.2501ms
+    for: 852.686335ms
+  - pause: {target: n1} # after step 24
+    at: 444.781176ms
+    for: 282.538674ms
   - pause: {target: c1} # only keeps the node idle
-    at: 487.758579ms
-    for: 821.514576ms
-  - pause: {target: n1} # after step 37
-    at: 577.705681ms
-    for: 638.86063ms
-  - pause: {target: c3} # after step 37
-    at: 797.891891ms
-    for: 469.67442ms
-  - pause: {target: n2} # only keeps the node idle
-    at: 849.421852ms
-    for: 459.851303ms
+    at: 492.000103ms
+    for: 794.936332ms
+  - pause: {target: n1} # after step 42
+    at: 777.31985ms
+    for: 468.982055ms
   - pause: {target: c2} # only keeps the node idle
     at: 1s
-    for: 309.273155ms
+    for: 286.936435ms
   - pause: {target: c4} # only keeps the node idle
     at: 1s
-    for: 309.273155ms
-  - pause: {target: n1} # only keeps the node idle
-    at: 1.266566311s
-    for: 42.706844ms
+    for: 286.936435ms
+  - pause: {target: c3} # after step 45
+    at: 1.00000202s
+    for: 249.805945ms
 overrides:
   - draw: {node: n1, kind: "raft/election timeout", k: 1} # at the start
-    value: 166.201343ms
+    value: 169.940772ms
   - draw: {node: n2, kind: "raft/election timeout", k: 1} # at the start
-    value: 289.972229ms
-  - sync: {node: n1, file: raft/log, k: 1} # in step 1
+    value: 287.552814ms
+  - sync: {node: n2, file: raft/log, k: 2} # in step 14
     latency: 500µs
-  - sync: {node: n1, file: directory, k: 1} # in step 1
+  - sync: {node: n2, file: raft/log, k: 3} # in step 22
     latency: 500µs
-  - sync: {node: n2, file: raft/log, k: 1} # in step 4
+  - draw: {node: c1, kind: "work 0", op: 9, k: 1} # in step 26
+    value: 46.214887ms
+  - sync: {node: n1, file: raft/log, k: 5} # in step 29
     latency: 500µs
-  - sync: {node: n2, file: directory, k: 1} # in step 4
+  - sync: {node: n2, file: raft/log, k: 4} # in step 33
     latency: 500µs
-  - sync: {node: n2, file: raft/log, k: 2} # in step 7
+  - sync: {node: n2, file: raft/log, k: 5} # in step 39
     latency: 500µs
-  - sync: {node: n2, file: raft/log, k: 3} # in step 14
+  - sync: {node: n2, file: raft/log, k: 6} # in step 48
     latency: 500µs
-  - sync: {node: n2, file: raft/log, k: 4} # in step 21
-    latency: 500µs
-  - sync: {node: n2, file: raft/log, k: 5} # in step 32
-    latency: 500µs
-  - message: {from: n1, to: n2, type: raft/raft.VoteRequest, k: 1} # step 4; sent in step 1
-    latency: 84.350825ms
-  - message: {from: n1, to: n3, type: raft/raft.VoteRequest, k: 1} # sent in step 1
+  - message: {from: n1, to: n2, type: raft/raft.VoteRequest, k: 1} # sent in step 1
     lost: true
-  - message: {from: c1, to: n2, type: locks/lock.Request, k: 1} # step 11; sent in step 3
-    latency: 15.266424ms
-  - message: {from: n2, to: n1, type: raft/raft.VoteReply, k: 1} # step 6; sent in step 4
-    latency: 1.00202ms
-  - message: {from: n1, to: n2, type: raft/raft.Append, k: 1} # step 7; sent in step 6
-    latency: 1.00202ms
-  - message: {from: n1, to: n3, type: raft/raft.Append, k: 1} # sent in step 6
+  - message: {from: n3, to: n1, type: raft/raft.VoteReply, k: 1} # step 5; sent in step 3
+    latency: 44.373121ms
+  - message: {from: n1, to: n3, type: raft/raft.Append, k: 1} # sent in step 5; only keeps its receiver idle
     lost: true
-  - message: {from: n2, to: n1, type: raft/raft.AppendReply, k: 1} # step 10; sent in step 7
+  - message: {from: c1, to: n2, type: locks/lock.Request, k: 1} # step 11; sent in step 9
     latency: 1.00202ms
   - message: {from: n2, to: c1, type: locks/lock.Reply, k: 1} # step 12; sent in step 11
     latency: 1.00202ms
@@ -77,55 +66,67 @@ overrides:
   - message: {from: n2, to: n1, type: raft/raft.AppendReply, k: 2} # step 17; sent in step 14
     latency: 1.00202ms
   - message: {from: n1, to: c1, type: locks/lock.Reply, k: 1} # step 18; sent in step 17
-    latency: 1.00202ms
+    latency: 19.507948ms
   - message: {from: c1, to: n1, type: locks/lock.KeepAlive, k: 1} # sent in step 18
     lost: true
   - message: {from: c1, to: n1, type: locks/lock.Request, k: 2} # step 19; sent in step 18
     latency: 1.00202ms
-  - message: {from: n1, to: n2, type: raft/raft.Append, k: 3} # step 21; sent in step 19
-    latency: 6.909065ms
-  - message: {from: n2, to: n1, type: raft/raft.AppendReply, k: 3} # step 23; sent in step 21
-    latency: 1.00202ms
-  - message: {from: n1, to: c1, type: locks/lock.Reply, k: 2} # step 24; sent in step 23
-    latency: 1.00202ms
-  - message: {from: c1, to: n4, type: resource.Write, k: 1} # step 57; sent in step 26
-    latency: 987.945929ms
-  - message: {from: n1, to: n2, type: raft/raft.Append, k: 4} # sent in step 27
+  - message: {from: n1, to: n2, type: raft/raft.Append, k: 3} # step 22; sent in step 19
+    latency: 176.465263ms
+  - message: {from: n1, to: n2, type: raft/raft.Append, k: 4} # sent in step 20
     lost: true
-  - message: {from: n1, to: n3, type: raft/raft.Append, k: 2} # sent in step 27
+  - message: {from: n1, to: n3, type: raft/raft.Append, k: 2} # sent in step 20
     lost: true
-  - message: {from: c3, to: n1, type: locks/lock.Request, k: 1} # step 29; sent in step 28
-    latency: 1.002023ms
-  - message: {from: n1, to: c3, type: locks/lock.Reply, k: 1} # step 30; sent in step 29
-    latency: 1.499999ms
-  - message: {from: c3, to: n1, type: locks/lock.Request, k: 2} # step 31; sent in step 30
+  - message: {from: n2, to: n1, type: raft/raft.AppendReply, k: 3} # step 24; sent in step 22
     latency: 1.00202ms
-  - message: {from: n1, to: n2, type: raft/raft.Append, k: 5} # step 32; sent in step 31
+  - message: {from: n1, to: c1, type: locks/lock.Reply, k: 2} # step 25; sent in step 24
     latency: 1.00202ms
-  - message: {from: n2, to: n1, type: raft/raft.AppendReply, k: 4} # step 35; sent in step 32
-    latency: 6.252018ms
-  - message: {from: c3, to: n1, type: locks/lock.KeepAlive, k: 1} # sent in step 36
+  - message: {from: c1, to: n4, type: resource.Write, k: 1} # step 57; sent in step 27
+    latency: 794.940371ms
+  - message: {from: c3, to: n1, type: locks/lock.Request, k: 1} # step 30; sent in step 28
+    latency: 172.878309ms
+  - message: {from: n1, to: n2, type: raft/raft.Append, k: 5} # sent in step 29
     lost: true
-  - message: {from: n1, to: n2, type: raft/raft.Append, k: 6} # sent in step 37
-    lost: true
-  - message: {from: n3, to: n1, type: raft/raft.VoteRequest, k: 1} # sent in step 38
-    lost: true
-  - message: {from: n3, to: n1, type: raft/raft.AppendReply, k: 1} # step 44; sent in step 42
+  - message: {from: n1, to: c3, type: locks/lock.Reply, k: 1} # step 31; sent in step 30
     latency: 1.00202ms
-  - message: {from: n1, to: c3, type: locks/lock.Reply, k: 3} # sent in step 44
+  - message: {from: c3, to: n1, type: locks/lock.Request, k: 2} # step 32; sent in step 31
+    latency: 1.00202ms
+  - message: {from: n1, to: n2, type: raft/raft.Append, k: 6} # step 33; sent in step 32
+    latency: 1.00202ms
+  - message: {from: n2, to: n1, type: raft/raft.AppendReply, k: 4} # step 36; sent in step 33
+    latency: 1.00202ms
+  - message: {from: n1, to: c3, type: locks/lock.Reply, k: 2} # step 37; sent in step 36
+    latency: 41.48182ms
+  - message: {from: c3, to: n1, type: locks/lock.KeepAlive, k: 1} # sent in step 37
     lost: true
-  - message: {from: n1, to: n3, type: raft/raft.Append, k: 4} # step 46; sent in step 45
+  - message: {from: c3, to: n1, type: locks/lock.Request, k: 3} # step 38; sent in step 37
     latency: 1.00202ms
-  - message: {from: n3, to: n1, type: raft/raft.AppendReply, k: 2} # step 49; sent in step 46
+  - message: {from: n1, to: n2, type: raft/raft.Append, k: 7} # step 44; sent in step 38
+    duplicated: true
+  - message: {from: n1, to: n2, type: raft/raft.Append, k: 7} # step 39; sent in step 38
     latency: 1.00202ms
-  - message: {from: n1, to: c3, type: locks/lock.Reply, k: 4} # step 53; sent in step 49
+  - message: {from: n1, to: n2, type: raft/raft.Append, k: 7, copy: 1} # step 44; sent in step 38
+    latency: 184.939341ms
+  - message: {from: n2, to: n1, type: raft/raft.AppendReply, k: 5} # step 42; sent in step 39
+    latency: 1.00202ms
+  - message: {from: n2, to: n1, type: raft/raft.AppendReply, k: 6} # sent in step 44
+    lost: true
+  - message: {from: n1, to: n2, type: raft/raft.Append, k: 8} # sent in step 46
+    lost: true
+  - message: {from: n1, to: n2, type: raft/raft.Append, k: 9} # step 48; sent in step 47
+    latency: 1.00202ms
+  - message: {from: n2, to: n1, type: raft/raft.AppendReply, k: 7} # step 51; sent in step 48
+    latency: 1.00202ms
+  - message: {from: n1, to: c3, type: locks/lock.Reply, k: 4} # step 53; sent in step 51
     latency: 1.002021ms
-  - message: {from: c3, to: n3, type: locks/lock.Request, k: 1} # sent in step 51
+  - message: {from: c3, to: n2, type: locks/lock.KeepAlive, k: 1} # sent in step 52
     lost: true
+  - message: {from: c3, to: n4, type: resource.Write, k: 1} # step 56; sent in step 55
+    latency: 1.004039ms
 workload:
   - {op: c1#9, try: {lock: l1}, at: 240.791805ms}
   - {op: c3#17, acquire: {lock: l1, wait: 721.880039ms}, at: 554.943561ms}
-expect: {verdict: violated, properties: {lock.no-stale-write: violated}, causes: ["lock.no-stale-write: … accepts a write to … from …, a former holder"], near: {broken: 20, of: 100, distinct: true}, original: found.yaml, hash: ed6b3085f005c545, build: merged.exe, plan: e61095ac899046e3}
+expect: {verdict: violated, properties: {lock.no-stale-write: violated}, causes: ["lock.no-stale-write: … accepts a write to … from …, a former holder"], near: {broken: 20, of: 100, distinct: true}, original: found.yaml, hash: edaeda73d199fd1f, build: merged.exe, plan: 81b9141fa6f9e7f8}
 unpinned: # another run with this failure, for regression tests and simctl fixed
   params: {clients: 4, locks: 2, ops: 120, ttl: 1s, bound: 50000, snapshots: 0, pauses: 3}
   seed: 1

@@ -3,82 +3,83 @@ scenario: raft
 params: {nodes: 5, clients: 3, keys: 4, ops: 200, partial: false, reads: log, prevote: false, checkquorum: false, handover: 0s, batch: 64, window: 0, snapshots: 0, chunk: 65536, trailing: -1, changes: none, every: 200ms, mix: all, pace: steady, scale: 1}
 seed: 48
 semantics: 6
-min_chaos: 539.765814ms
+min_chaos: 606.276117ms
 calm: true
-faults: []
+faults:
+  - pause: {target: n5} # after step 26
+    at: 425.756128ms
+    for: 180.519989ms
 overrides:
-  - draw: {node: n1, kind: "raft/election timeout", k: 1} # at the start
-    value: 193.778334ms
-  - draw: {node: n4, kind: "raft/election timeout", k: 1} # at the start
-    value: 222.587778ms
-  - draw: {node: n1, kind: "raft/election timeout", k: 2} # in step 1
-    value: 166.101836ms
-  - sync: {node: n1, file: raft/log, k: 1} # in step 1
+  - draw: {node: n3, kind: "raft/election timeout", k: 1} # at the start
+    value: 181.52693ms
+  - draw: {node: n5, kind: "raft/election timeout", k: 1} # at the start
+    value: 184.58076ms
+  - draw: {node: n3, kind: "raft/election timeout", k: 2} # in step 1
+    value: 242.724686ms
+  - sync: {node: n3, file: raft/log, k: 1} # in step 1
     latency: 500µs
-  - sync: {node: n1, file: directory, k: 1} # in step 1
+  - sync: {node: n3, file: directory, k: 1} # in step 1
     latency: 500µs
-  - sync: {node: n4, file: raft/log, k: 1} # in step 3
+  - sync: {node: n5, file: raft/log, k: 1} # in step 3
     latency: 500µs
-  - draw: {node: n1, kind: "raft/election timeout", k: 3} # in step 11
-    value: 179.379583ms
-  - sync: {node: n1, file: raft/log, k: 2} # in step 11
+  - sync: {node: n1, file: raft/log, k: 1} # in step 4
     latency: 500µs
-  - sync: {node: n5, file: raft/log, k: 2} # in step 13
+  - sync: {node: n5, file: directory, k: 1} # in step 3
     latency: 500µs
-  - message: {from: n5, to: n1, type: raft/raft.VoteRequest, k: 1} # sent in step 7
+  - sync: {node: n1, file: directory, k: 1} # in step 4
+    latency: 500µs
+  - draw: {node: n4, kind: "raft/election timeout", k: 2} # in step 7
+    value: 232.028068ms
+  - draw: {node: n3, kind: "raft/election timeout", k: 3} # in step 26
+    value: 181.51844ms
+  - sync: {node: n3, file: raft/log, k: 3} # in step 28
+    latency: 500µs
+  - message: {from: n3, to: n1, type: raft/raft.VoteRequest, k: 1} # step 4; sent in step 1
+    latency: 1.002021ms
+  - message: {from: n3, to: n2, type: raft/raft.VoteRequest, k: 1} # sent in step 1
     lost: true
-  - message: {from: n5, to: n2, type: raft/raft.VoteRequest, k: 1} # sent in step 7
+  - message: {from: n3, to: n4, type: raft/raft.VoteRequest, k: 1} # sent in step 1
     lost: true
-  - message: {from: n5, to: n3, type: raft/raft.VoteRequest, k: 1} # sent in step 7
-    lost: true
-  - message: {from: n5, to: n4, type: raft/raft.VoteRequest, k: 1} # sent in step 7
-    lost: true
-  - message: {from: n1, to: n2, type: raft/raft.VoteRequest, k: 1} # sent in step 1
-    lost: true
-  - message: {from: n1, to: n3, type: raft/raft.VoteRequest, k: 1} # sent in step 1
-    lost: true
-  - message: {from: n1, to: n5, type: raft/raft.VoteRequest, k: 1} # sent in step 1
-    lost: true
-  - message: {from: n4, to: n1, type: raft/raft.VoteReply, k: 1} # step 33; sent in step 3
-    latency: 342.985459ms
-  - message: {from: n2, to: n1, type: raft/raft.VoteRequest, k: 1} # sent in step 5
-    lost: true
-  - message: {from: n2, to: n3, type: raft/raft.VoteRequest, k: 1} # sent in step 5
-    lost: true
-  - message: {from: n2, to: n4, type: raft/raft.VoteRequest, k: 1} # sent in step 5
-    lost: true
-  - message: {from: n2, to: n5, type: raft/raft.VoteRequest, k: 1} # sent in step 5
-    lost: true
-  - message: {from: n3, to: n1, type: raft/raft.VoteRequest, k: 1} # sent in step 9
-    lost: true
-  - message: {from: n3, to: n2, type: raft/raft.VoteRequest, k: 1} # sent in step 9
-    lost: true
-  - message: {from: n3, to: n4, type: raft/raft.VoteRequest, k: 1} # sent in step 9
-    lost: true
-  - message: {from: n3, to: n5, type: raft/raft.VoteRequest, k: 1} # sent in step 9
-    lost: true
-  - message: {from: n1, to: n2, type: raft/raft.VoteRequest, k: 2} # sent in step 11
-    lost: true
-  - message: {from: n1, to: n3, type: raft/raft.VoteRequest, k: 2} # sent in step 11
-    lost: true
-  - message: {from: n1, to: n4, type: raft/raft.VoteRequest, k: 2} # sent in step 11
-    lost: true
-  - message: {from: n1, to: n5, type: raft/raft.VoteRequest, k: 2} # step 13; sent in step 11
+  - message: {from: n3, to: n5, type: raft/raft.VoteRequest, k: 1} # step 3; sent in step 1
     latency: 1.00202ms
-  - message: {from: n5, to: n1, type: raft/raft.VoteReply, k: 1} # step 31; sent in step 13
-    latency: 177.881603ms
-  - message: {from: n4, to: n1, type: raft/raft.VoteRequest, k: 1} # sent in step 15
+  - message: {from: n2, to: n1, type: raft/raft.VoteRequest, k: 1} # sent in step 9
     lost: true
-  - message: {from: n4, to: n5, type: raft/raft.VoteRequest, k: 1} # sent in step 15; only keeps its receiver idle
+  - message: {from: n2, to: n3, type: raft/raft.VoteRequest, k: 1} # sent in step 9
     lost: true
-  - message: {from: n3, to: n4, type: raft/raft.VoteReply, k: 1} # step 22; sent in step 18
-    latency: 69.399701ms
-  - message: {from: n4, to: n1, type: raft/raft.Append, k: 1} # sent in step 22
+  - message: {from: n2, to: n4, type: raft/raft.VoteRequest, k: 1} # sent in step 9
     lost: true
-  - message: {from: n4, to: n5, type: raft/raft.Append, k: 1} # sent in step 22; only keeps its receiver idle
+  - message: {from: n2, to: n5, type: raft/raft.VoteRequest, k: 1} # sent in step 9
+    lost: true
+  - message: {from: n5, to: n3, type: raft/raft.VoteReply, k: 1} # step 31; sent in step 3
+    latency: 421.747166ms
+  - message: {from: n1, to: n3, type: raft/raft.VoteReply, k: 1} # step 30; sent in step 4
+    latency: 421.745145ms
+  - message: {from: n4, to: n1, type: raft/raft.VoteRequest, k: 1} # sent in step 7
+    lost: true
+  - message: {from: n4, to: n2, type: raft/raft.VoteRequest, k: 1} # sent in step 7
+    lost: true
+  - message: {from: n4, to: n3, type: raft/raft.VoteRequest, k: 1} # sent in step 7
+    lost: true
+  - message: {from: n4, to: n5, type: raft/raft.VoteRequest, k: 1} # sent in step 7
+    lost: true
+  - message: {from: n5, to: n1, type: raft/raft.VoteRequest, k: 1} # sent in step 11
+    lost: true
+  - message: {from: n5, to: n3, type: raft/raft.VoteRequest, k: 1} # sent in step 11
+    lost: true
+  - message: {from: n5, to: n4, type: raft/raft.VoteRequest, k: 1} # step 14; sent in step 11
+    latency: 5.642378ms
+  - message: {from: n5, to: n3, type: raft/raft.Append, k: 1} # sent in step 18
+    lost: true
+  - message: {from: n5, to: n4, type: raft/raft.Append, k: 1} # sent in step 18; only keeps its receiver idle
+    lost: true
+  - message: {from: n3, to: n1, type: raft/raft.VoteRequest, k: 2} # sent in step 26
+    lost: true
+  - message: {from: n3, to: n2, type: raft/raft.VoteRequest, k: 2} # sent in step 26
+    lost: true
+  - message: {from: n3, to: n4, type: raft/raft.VoteRequest, k: 2} # sent in step 26
     lost: true
 workload: {c1: 0, c2: 0, c3: 0} # each of these clients is ended after so many operations
-expect: {verdict: violated, properties: {raft.leader-completeness: violated, progress: unknown, panic: violated}, causes: ["raft.leader-completeness: … leads term … without entry …, which … committed in term …", "panic: raft: a leader overwrites a committed entry, in raft.(*Node).merge, called by raft.(*Node).answer"], near: {broken: 0, of: 78, distinct: true}, futures: {broken: 3, of: 523, distinct: true}, original: found.yaml, hash: d757ccafa8563be2, build: merged.exe, plan: 0daa85f2c883a767}
+expect: {verdict: violated, properties: {raft.leader-completeness: violated, raft.state-machine-safety: violated}, causes: ["raft.leader-completeness: … leads term … without entry …, which … committed in term …", "raft.state-machine-safety: … have committed different entries at index … (of terms …)"], near: {broken: 0, of: 78, distinct: true}, futures: {broken: 3, of: 523, distinct: true}, original: found.yaml, hash: 1e30d47370c58255, build: merged.exe, plan: 3c5ec68c5f9fb96a}
 unpinned: # another run with this failure, for regression tests and simctl fixed
   params: {nodes: 5, clients: 3, keys: 4, ops: 200, partial: false, reads: log, prevote: false, checkquorum: false, handover: 0s, batch: 64, window: 0, snapshots: 0, chunk: 65536, trailing: -1, changes: none, every: 200ms, mix: all, pace: steady, scale: 1}
   seed: 48

@@ -3,24 +3,22 @@ scenario: mvcc
 params: {isolation: serializable, values: registers, shards: 3, clients: 8, keys: 4, ops: 120, steps: 4}
 seed: 298
 semantics: 6
-min_chaos: 83.021306ms
-max_chaos: 83.021306ms
+min_chaos: 110.84256ms
+max_chaos: 110.84256ms
 calm: true
 faults:
-  - crash: {target: n2, model: keep-all} # step 20
-    at: 77.521302ms
+  - crash: {target: n2, model: torn-tail} # step 33
+    at: 107.342557ms
     for: 1ns
 overrides:
-  - draw: {node: c2, kind: think, op: 1, k: 1} # at the start
-    value: 39.361144ms
-  - draw: {node: c6, kind: think, op: 1, k: 1} # at the start
-    value: 16.211719ms
-  - draw: {node: c6, kind: transaction, op: 1, k: 2} # in step 1
+  - draw: {node: c7, kind: think, op: 1, k: 1} # at the start
+    value: 12.269516ms
+  - draw: {node: c8, kind: think, op: 1, k: 1} # at the start
+    value: 25.745958ms
+  - draw: {node: c8, kind: transaction, op: 1, k: 2} # in step 2
     value: 3
-  - draw: {node: c2, kind: transaction, op: 1, k: 1} # in step 2
-    value: 1
-  - draw: {node: c2, kind: transaction, op: 1, k: 3} # in step 2
-    value: 1
+  - draw: {node: c8, kind: transaction, op: 1, k: 3} # in step 2
+    value: 0
   - sync: {node: n2, file: log, k: 1} # in step 6
     latency: 500µs
   - sync: {node: n2, file: directory, k: 1} # in step 6
@@ -29,38 +27,78 @@ overrides:
     latency: 500µs
   - sync: {node: n1, file: directory, k: 1} # in step 8
     latency: 500µs
-  - sync: {node: n2, file: log, k: 4} # in step 27
+  - draw: {node: c7, kind: think, op: 2, k: 1} # in step 10
+    value: 40.304386ms
+  - draw: {node: c7, kind: transaction, op: 2, k: 3} # in step 12
+    value: 0
+  - sync: {node: n4, file: log, k: 1} # in step 16
     latency: 500µs
-  - message: {from: c6, to: n1, type: mvcc.begin, k: 1} # step 3; sent in step 1
-    latency: 23.149426ms
-  - message: {from: n1, to: c6, type: mvcc.snapshot, k: 1} # step 4; sent in step 3
+  - sync: {node: n4, file: directory, k: 1} # in step 16
+    latency: 500µs
+  - sync: {node: n1, file: log, k: 2} # in step 18
+    latency: 500µs
+  - draw: {node: c7, kind: think, op: 3, k: 1} # in step 20
+    value: 440.4µs
+  - draw: {node: c7, kind: transaction, op: 3, k: 2} # in step 21
+    value: 1
+  - draw: {node: c7, kind: transaction, op: 3, k: 6} # in step 21
+    value: 1
+  - draw: {node: c7, kind: transaction, op: 3, k: 7} # in step 21
+    value: 0
+  - draw: {node: c7, kind: transaction, op: 3, k: 9} # in step 21
+    value: 1
+  - sync: {node: n2, file: log, k: 2} # in step 29
+    latency: 500µs
+  - sync: {node: n3, file: log, k: 1} # in step 30
+    latency: 4.000003ms
+  - message: {from: c7, to: n1, type: mvcc.begin, k: 1} # step 3; sent in step 1
+    latency: 33.328254ms
+  - message: {from: c8, to: n1, type: mvcc.begin, k: 1} # step 28; sent in step 2
+    latency: 80.096599ms
+  - message: {from: n1, to: c7, type: mvcc.snapshot, k: 1} # step 4; sent in step 3
     latency: 1ms
-  - message: {from: c6, to: n1, type: mvcc.commit, k: 1} # step 5; sent in step 4
+  - message: {from: c7, to: n1, type: mvcc.commit, k: 1} # step 5; sent in step 4
     latency: 1ms
   - message: {from: n1, to: n2, type: mvcc.prepare, k: 1} # step 6; sent in step 5
     latency: 1ms
   - message: {from: n2, to: n1, type: mvcc.vote, k: 1} # step 8; sent in step 6
     latency: 1ms
-  - message: {from: n1, to: n2, type: mvcc.decision, k: 1} # step 11; sent in step 8
+  - message: {from: n1, to: c7, type: mvcc.decision, k: 1} # step 10; sent in step 8
     latency: 1ms
-  - message: {from: n1, to: c2, type: mvcc.snapshot, k: 1} # step 12; sent in step 9
+  - message: {from: c7, to: n1, type: mvcc.begin, k: 2} # step 13; sent in step 12
     latency: 1ms
-  - message: {from: c2, to: n2, type: mvcc.read, k: 1} # step 13; sent in step 12
+  - message: {from: n1, to: c7, type: mvcc.snapshot, k: 2} # step 14; sent in step 13
     latency: 1ms
-  - message: {from: n2, to: c2, type: mvcc.version, k: 1} # step 14; sent in step 13
+  - message: {from: c7, to: n1, type: mvcc.commit, k: 2} # step 15; sent in step 14
     latency: 1ms
-  - message: {from: n1, to: n3, type: mvcc.prepare, k: 1} # sent in step 16
-    lost: true
-  - message: {from: c6, to: n1, type: mvcc.begin, k: 2} # step 24; sent in step 22
+  - message: {from: n1, to: n4, type: mvcc.prepare, k: 1} # step 16; sent in step 15
     latency: 1ms
-  - message: {from: n1, to: c6, type: mvcc.snapshot, k: 2} # step 25; sent in step 24
-    latency: 1.000004ms
-  - message: {from: c6, to: n1, type: mvcc.commit, k: 2} # step 26; sent in step 25
+  - message: {from: n4, to: n1, type: mvcc.vote, k: 1} # step 18; sent in step 16
     latency: 1ms
-  - message: {from: n1, to: n2, type: mvcc.prepare, k: 3} # step 27; sent in step 26
+  - message: {from: n1, to: c7, type: mvcc.decision, k: 2} # step 20; sent in step 18
     latency: 1ms
-workload: {c1: 0, c2: 1, c3: 0, c4: 0, c5: 0, c6: 2, c7: 0, c8: 0} # each of these clients is ended after so many operations
-expect: {verdict: violated, properties: {strict-serializable: violated}, causes: ["strict-serializable: G2-item-process"], near: {broken: 0, of: 100, distinct: true}, futures: {broken: 10, of: 595, distinct: true}, original: found.yaml, hash: c93aa32e46afa3ab, build: merged.exe, plan: a46197e9ef59edc6}
+  - message: {from: c7, to: n1, type: mvcc.begin, k: 3} # step 22; sent in step 21
+    latency: 1ms
+  - message: {from: n1, to: c7, type: mvcc.snapshot, k: 3} # step 23; sent in step 22
+    latency: 1ms
+  - message: {from: c7, to: n2, type: mvcc.read, k: 1} # step 24; sent in step 23
+    latency: 1ms
+  - message: {from: n2, to: c7, type: mvcc.version, k: 1} # step 25; sent in step 24
+    latency: 1ms
+  - message: {from: c7, to: n1, type: mvcc.commit, k: 3} # step 27; sent in step 25
+    latency: 1ms
+  - message: {from: n1, to: n3, type: mvcc.prepare, k: 1} # step 30; sent in step 27
+    latency: 1.000001ms
+  - message: {from: n1, to: n2, type: mvcc.prepare, k: 2} # step 29; sent in step 27
+    latency: 1ms
+  - message: {from: n1, to: c8, type: mvcc.snapshot, k: 1} # step 31; sent in step 28
+    latency: 1.000001ms
+  - message: {from: c8, to: n1, type: mvcc.commit, k: 1} # step 35; sent in step 31
+    latency: 1.000001ms
+  - message: {from: n1, to: n2, type: mvcc.prepare, k: 3} # step 36; sent in step 35
+    latency: 1ms
+workload: {c1: 0, c2: 0, c3: 0, c4: 0, c5: 0, c6: 0, c7: 3, c8: 1} # each of these clients is ended after so many operations
+expect: {verdict: violated, properties: {strict-serializable: violated}, causes: ["strict-serializable: G2-item-process"], near: {broken: 0, of: 100, distinct: true}, futures: {broken: 10, of: 595, distinct: true}, original: found.yaml, hash: 5a296ac7bd408c42, build: merged.exe, plan: defbdf626a1a8d85}
 unpinned: # another run with this failure, for regression tests and simctl fixed
   params: {isolation: serializable, values: registers, shards: 1, clients: 8, keys: 4, ops: 120, steps: 4}
   seed: 56964
