@@ -22,7 +22,7 @@ type Options struct {
 	triage.Options
 
 	Stop          func() bool   // ends the explanation and the baseline; must not be nil
-	SearchStopped func() string // why Search.Stop would have ended the search, for its note; needed if it does
+	SearchStopped func() string // why Search.Stop would have ended the search, for its note; may be nil
 	LaterStopped  func() string // likewise for Stop and the later steps
 
 	// Shrunk leaves out the search and the baseline, for a plan that is the result of an earlier search.
@@ -143,7 +143,7 @@ func (r *Result) search(s reduce.Subject, failed *run.Result, o Options) (shrink
 	found.Stopped = found.Stopped || search.guard.Reason() != "" // it may have ended only the search for an unpinned plan
 	why := search.guard.Reason()
 	if found.Stopped && why == "" {
-		why = o.SearchStopped()
+		why = reason(o.SearchStopped)
 	}
 	r.Unfinished.Search(found, why)
 	r.Replaced = !o.OnlyIfSmaller || found.Size() != found.Before
@@ -173,8 +173,16 @@ func (r *Result) noteUnfinished(cutShort bool, overrun string, o Options) {
 	case overrun != "":
 		r.Unfinished.Overrun(overrun)
 	case cutShort || r.Why.Unusual == nil && o.Stop():
-		r.Unfinished.Stopped(o.LaterStopped())
+		r.Unfinished.Stopped(reason(o.LaterStopped))
 	case o.Rank && !r.Small.Guests.Any():
 		r.Unfinished.Ranking(r.Why, o.ExplainBudget)
 	}
+}
+
+// reason is what a caller says about a stop, if it says anything.
+func reason(why func() string) string {
+	if why == nil {
+		return "it was stopped"
+	}
+	return why()
 }
