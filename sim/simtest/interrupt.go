@@ -26,7 +26,8 @@ func (s *interruptState) came() bool { return s.caught.Load() != nil }
 func (s *interruptState) hold() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.holders++; s.holders > 1 {
+	s.holders++
+	if s.holders > 1 {
 		return
 	}
 	signals, relayed := make(chan os.Signal, 1), make(chan struct{})
@@ -49,7 +50,8 @@ func (s *interruptState) hold() {
 func (s *interruptState) release(last func()) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.holders--; s.holders == 0 {
+	s.holders--
+	if s.holders == 0 {
 		signal.Stop(s.signals)
 		close(s.signals)
 		<-s.relayed

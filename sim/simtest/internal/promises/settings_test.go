@@ -205,7 +205,7 @@ func TestSweepPromisesHold(t *testing.T) {
 	}
 }
 
-// A plan of a release that broke a promise keeps its run, and is outside the fault model.
+// An older plan that violates a guarantee of the fault model replays unchanged, and is reported as outside the model.
 func TestOldPlansSayWhichPromiseTheyBreak(t *testing.T) {
 	outcome := func(p promise) func(version int) string {
 		s := subjectOf(t, p.config(), buildCluster(p.watcher, false))
