@@ -68,6 +68,11 @@ type Result struct {
 	// a counter that was never read. A test does not list such a property as checked.
 	Vacuous bool
 
+	// Witnessed declares that this history could have violated the property. Without it, a test lists the property as
+	// checked only once the checker has rejected a falsified copy of some history. Set it if a test wrongly calls a
+	// property not tested, such as one that compares each answer with a constant.
+	Witnessed bool
+
 	// Cycle is set if the violation is a cycle of dependencies between transactions. Cycle[i] leads from
 	// Ops[i] to Ops[i+1], and the last one back to Ops[0]. Ops may go on with other operations.
 	Cycle []Dependency
@@ -124,12 +129,13 @@ func Merge(results []Result) Result {
 	merged := results[0]
 	for _, r := range results[1:] {
 		checked, steps := merged.Checked+r.Checked, merged.Steps+r.Steps
-		vacuous := merged.Vacuous && r.Vacuous
+		vacuous, witnessed := merged.Vacuous && r.Vacuous, merged.Witnessed || r.Witnessed
 		work, warning := merged.Evidence.Work+r.Evidence.Work, cmp.Or(merged.Evidence.Warning, r.Evidence.Warning)
 		if total := Combine(merged.Verdict, r.Verdict); total != merged.Verdict || total == Unknown && r.Evidence.Suspect {
 			merged = r
 		}
-		merged.Checked, merged.Steps, merged.Vacuous = checked, steps, vacuous
+		merged.Checked, merged.Steps = checked, steps
+		merged.Vacuous, merged.Witnessed = vacuous, witnessed
 		merged.Evidence.Work, merged.Evidence.Warning = work, warning
 	}
 	if merged.Verdict == Unknown {

@@ -174,6 +174,10 @@ type Expect struct {
 	// Seeds is how often runs that seeds generate had the failure; nil: not counted.
 	Seeds *Seeds `json:",omitempty"`
 
+	// Tested lists what the test could have found when Near and Seeds were counted, such as "races". A change that
+	// loses one of these is not confirmed as a fix. nil: it was not recorded.
+	Tested []string `json:",omitempty"`
+
 	// Original is the file of the plan that this one was shrunk from, relative to this one's directory and
 	// with forward slashes; "": none is known.
 	Original string
@@ -238,7 +242,7 @@ func (p Plan) Clone() Plan {
 	if p.Expect != nil {
 		expect := *p.Expect
 		expect.Properties, expect.Files = slices.Clone(expect.Properties), maps.Clone(expect.Files)
-		expect.Causes = slices.Clone(expect.Causes)
+		expect.Causes, expect.Tested = slices.Clone(expect.Causes), slices.Clone(expect.Tested)
 		if s := expect.Seeds; s != nil {
 			expect.Seeds = &Seeds{slices.Clone(s.Params), slices.Clone(s.Failed), s.Near}
 		}

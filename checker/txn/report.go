@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"distsim/checker"
+	"distsim/internal/checking/misuse"
 	"distsim/sim/history"
 	"distsim/sim/transcript/phrase"
 )
@@ -64,7 +65,7 @@ const (
 func Check(h []history.Op, opt Options) (*Report, error) {
 	a := &analysis{history: h, options: opt}
 	if err := a.index(); err != nil {
-		return nil, err
+		return nil, misuse.Malformed{Err: err}
 	}
 	a.orderLists()
 	a.traceReads()

@@ -230,6 +230,12 @@ func (d *decoder) expect(n *node, now string) *faults.Expect {
 	if v := f.take("seeds"); v != nil {
 		e.Seeds = d.seeds(v)
 	}
+	if v := f.take("tested"); v != nil {
+		for _, item := range d.items(v, "tested") {
+			name, _ := d.text(item, "what was tested")
+			e.Tested = append(e.Tested, name)
+		}
+	}
 	if v := f.take("original"); v != nil {
 		e.Original, _ = d.text(v, "original")
 	}

@@ -236,6 +236,14 @@ func (w *writer) seeds(s *faults.Seeds) string {
 	return "{" + text + "}"
 }
 
+func (w *writer) texts(all []string) string {
+	quoted := make([]string, len(all))
+	for i, text := range all {
+		quoted[i] = w.quote(text)
+	}
+	return "[" + strings.Join(quoted, ", ") + "]"
+}
+
 func (w *writer) expect(e *faults.Expect) string {
 	var parts []string
 	say := func(key, text string) { parts = append(parts, key+": "+text) }
@@ -250,11 +258,7 @@ func (w *writer) expect(e *faults.Expect) string {
 		say("properties", "{"+strings.Join(names, ", ")+"}")
 	}
 	if len(e.Causes) > 0 {
-		names := make([]string, len(e.Causes))
-		for i, name := range e.Causes {
-			names[i] = w.quote(name)
-		}
-		say("causes", "["+strings.Join(names, ", ")+"]")
+		say("causes", w.texts(e.Causes))
 	}
 	if e.Near.Of > 0 {
 		say("near", "{"+shareText(e.Near)+"}")
@@ -268,6 +272,9 @@ func (w *writer) expect(e *faults.Expect) string {
 	}
 	if s := e.Seeds; s != nil {
 		say("seeds", w.seeds(s))
+	}
+	if len(e.Tested) > 0 {
+		say("tested", w.texts(e.Tested))
 	}
 	if e.Original != "" {
 		say("original", w.quote(e.Original))

@@ -4,6 +4,7 @@ package kernel
 import (
 	"distsim/internal/guests"
 	"distsim/internal/kernel/startup"
+	"distsim/sim/history"
 )
 
 // World is what sim.World.Internals returns. Node is sim.Node, and an id is a sim.NodeID.
@@ -45,6 +46,9 @@ type World[Node any] interface {
 
 	// StopAfter stops the world after so many events, even if the last is no step of a node.
 	StopAfter(event uint64)
+
+	// ShowHistory has sim.World.History return another history, until it is called with nil. The run must be over.
+	ShowHistory(func() []history.Op)
 
 	// SyncDisks makes durable what the servers have written.
 	SyncDisks()

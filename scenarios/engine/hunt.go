@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/checking/witness"
 	"distsim/internal/failure/cause"
 	"distsim/internal/hunt"
 	"distsim/sim"
@@ -169,7 +170,7 @@ func (c *chase) try(w *sim.World, seed uint64) (outcome, *sim.World, error) {
 		in = nil
 	}
 	began := time.Now()
-	ran, err := h.Scenario.runIn(in, plan, Options{Drawn: h.Drawn, blackBox: h.BlackBox, cells: c.control(seed)})
+	ran, err := h.Scenario.runIn(in, plan, Options{Drawn: h.Drawn, blackBox: h.BlackBox, cells: c.control(seed), witnesses: c.knownWitnesses(seed)})
 	if err != nil {
 		return outcome{}, w, err
 	}
@@ -187,6 +188,20 @@ func (c *chase) try(w *sim.World, seed uint64) (outcome, *sim.World, error) {
 		err = h.addFurther(o.failure, ran.Result.Further)
 	}
 	return o, w, err
+}
+
+// knownWitnesses are those that a seed need not look for; nil if it is not examined. All shards examine the same seeds.
+func (c *chase) knownWitnesses(seed uint64) *witness.Record {
+	first := c.hunt.From
+	if first <= c.hunt.Simctl.Shard.Step() {
+		first = 1
+	}
+	if !witness.Examines(first, seed) {
+		return nil
+	}
+	c.loop.Lock()
+	defer c.loop.Unlock()
+	return witness.New().Plus(c.rep.Coverage.Witnesses)
 }
 
 // outcomeOf sums up a finished run.

@@ -7,6 +7,7 @@ import (
 	"distsim/checker"
 	"distsim/faults"
 	"distsim/internal/checking/lookahead"
+	"distsim/internal/checking/witness"
 	"distsim/internal/evidence"
 	"distsim/internal/failure/cause"
 	"distsim/internal/planning/matrix"
@@ -35,10 +36,11 @@ type Options struct {
 	Shortcuts evidence.Shortcuts // they are not part of the API
 	Repeats   *lookahead.Record  // see run.Options; it is not part of the API
 
-	cells    matrix.Control // see run.Options
-	explored *explore.Case  // decides beside the seed, if set
-	listed   bool           // list in the plan what the clients asked
-	blackBox bool           // see Hunt.BlackBox
+	witnesses *witness.Record // see run.Options
+	cells     matrix.Control  // likewise
+	explored  *explore.Case   // decides beside the seed, if set
+	listed    bool            // list in the plan what the clients asked
+	blackBox  bool            // see Hunt.BlackBox
 }
 
 // Run is a finished run: its report, the world it left (read only) and the plan
@@ -79,7 +81,7 @@ func (s *Scenario) runIn(w *sim.World, plan faults.Plan, opt Options) (*Run, err
 // resultIn is runIn without the report.
 func (s *Scenario) resultIn(w *sim.World, plan faults.Plan, opt Options) (*run.Result, error) {
 	o := run.Options{World: w, Shortcuts: opt.Shortcuts, Repeats: opt.Repeats, Records: opt.Records, Fingerprint: opt.Fingerprint, FreezeCheck: opt.FreezeCheck, ListOperations: opt.listed,
-		Cells: opt.cells, MaxRecords: opt.MaxRecords, Break: opt.Break, Fields: opt.Fields, Display: opt.Display}
+		Cells: opt.cells, MaxRecords: opt.MaxRecords, Break: opt.Break, Fields: opt.Fields, Display: opt.Display, Witnesses: opt.witnesses}
 	if c := opt.explored; c != nil {
 		o.Chooser, o.Explore = c, c.Explore()
 	}

@@ -66,6 +66,7 @@ func (c TwoPhaseCommit) Config() simtest.Config {
 
 // Build adds the servers, clients and invariants to a world without other servers.
 func (c TwoPhaseCommit) Build(w *sim.World) {
+	w.Internals().State().Kit = true
 	c = c.complete()
 	require(w.ServerCount() == 0, "call TwoPhaseCommit.Build before you add other servers")
 	w.Internals().State().Participants = c.Participants

@@ -43,6 +43,7 @@ func (c GuestTwoPhaseCommit) Config() simtest.Config {
 
 // Build adds the servers, clients and invariants to a world without other servers.
 func (c GuestTwoPhaseCommit) Build(w *sim.World) {
+	w.Internals().State().Kit = true
 	s := c.settings()
 	require(w.ServerCount() == 0, "call GuestTwoPhaseCommit.Build before you add other servers")
 	servers := append([]func() sim.Node{c.Coordinator}, c.Participants...)

@@ -41,6 +41,7 @@ func (r GuestRaft) Config() simtest.Config {
 
 // Build adds the servers, clients and invariants to a world without other servers.
 func (r GuestRaft) Build(w *sim.World) {
+	w.Internals().State().Kit = true
 	s := r.settings()
 	require(w.ServerCount() == 0, "call GuestRaft.Build before you add other servers")
 	for _, server := range r.Servers {

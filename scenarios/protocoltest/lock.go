@@ -52,6 +52,7 @@ func (l Lock) Config() simtest.Config {
 
 // Build adds the servers, clients and invariants to a world.
 func (l Lock) Build(w *sim.World) {
+	w.Internals().State().Kit = true
 	l = l.complete()
 	for range l.Servers {
 		w.AddServer(l.Server)

@@ -79,6 +79,7 @@ func (r Raft) Config() simtest.Config {
 
 // Build adds the servers, clients and invariants to a world without other servers.
 func (r Raft) Build(w *sim.World) {
+	w.Internals().State().Kit = true
 	store := r.store()
 	r.Servers = store.Servers
 	store.addServers(w)

@@ -41,6 +41,7 @@ func (s Set) Config() simtest.Config {
 
 // Build adds the servers, and one client for each, to a world without other servers.
 func (s Set) Build(w *sim.World) {
+	w.Internals().State().Kit = true
 	s = s.complete()
 	for i := range s.Servers {
 		w.AddServer(s.Server)

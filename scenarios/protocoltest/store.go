@@ -47,6 +47,7 @@ func (s Store) Config() simtest.Config { return s.complete("Store").config() }
 
 // Build adds the servers, clients and invariants to a world without other servers.
 func (s Store) Build(w *sim.World) {
+	w.Internals().State().Kit = true
 	s = s.complete("Store")
 	s.addServers(w)
 	if !s.NoLog {

@@ -8,6 +8,7 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/advice"
+	"distsim/internal/checking/witness"
 	"distsim/internal/evidence"
 	"distsim/internal/guests"
 	"distsim/internal/guests/container"
@@ -63,6 +64,10 @@ type Coverage struct {
 	Settled *Settled `json:"settled,omitempty"` // nil: no run has come to wait for late effects
 	Watched *Settled `json:"watched,omitempty"` // likewise for the restarted servers of runs without an audit
 	Late    *Late    `json:"late,omitempty"`    // nil: no work has ended after the recovery phase
+
+	// Witnesses is what the runs that a hunt has examined could have found; nil: it has examined none. Its JSON is
+	// stable, but its type is not part of the API.
+	Witnesses *witness.Record `json:"witnesses,omitempty"`
 
 	Audience advice.Audience   `json:"-"` // of the advice in its lines; it is not part of the API
 	Attempts evidence.Attempts `json:"-"` // not part of the API
@@ -233,6 +238,7 @@ func (c *Coverage) Add(other *Coverage) {
 	c.Starved += other.Starved
 	c.Episodes += other.Episodes
 	c.Matrix = c.Matrix.Plus(other.Matrix)
+	c.Witnesses = c.Witnesses.Plus(other.Witnesses)
 	c.Partial = append(slices.Clip(c.Partial), other.Partial...)
 	c.ProbeRuns += other.ProbeRuns
 	c.Restarted += other.Restarted

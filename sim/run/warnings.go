@@ -183,9 +183,6 @@ func (c *Coverage) ofRestarts(w *sim.World, start sim.Time) {
 	}
 }
 
-// seldomRecovered is true if hardly any run has looked at what a server has after a restart.
-func (c *Coverage) seldomRecovered() bool { return c.Restarted >= 3 && 10*c.Recovered < c.Restarted }
-
 // oftenStarved is true from a third of the runs, since some seeds are meant to have faults that nothing gets through.
 func (c *Coverage) oftenStarved() bool { return c.Starved >= 3 && 3*c.Starved >= c.Runs }
 
@@ -231,10 +228,6 @@ func (c *Coverage) doubts() (all []string) {
 	if c.NeedsSuccess && c.Vacuous() == "" && c.oftenStarved() {
 		all = append(all, fmt.Sprintf("in %s of %s no operation succeeded until the faults had ended, so those runs tested little; "+
 			"let the clients reconnect sooner, or %s", phrase.Thousands(c.Starved), counted(c.Runs, "run", "runs"), advice.FewerFaults.For(c.Audience)))
-	}
-	if c.NeedsSuccess && c.Vacuous() == "" && c.Operations > 0 && c.seldomRecovered() {
-		all = append(all, fmt.Sprintf("in %s of %s with a restart no operation succeeded after it, so lost data would go unseen; "+
-			"let the clients work for longer than a boot takes, or %s", phrase.Thousands(c.Restarted-c.Recovered), counted(c.Restarted, "run", "runs"), advice.AddAudit.For(c.Audience)))
 	}
 	for _, u := range c.Unserved {
 		if c.NeedsSuccess && c.Operations > 0 && u.Runs == c.Runs && len(u.Errors) == 0 {

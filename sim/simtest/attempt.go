@@ -74,6 +74,7 @@ func (r *runner) judge(t testing.TB, a attempt) (*Outcome, hunt.Standing, error)
 		return nil, hunt.IsPassed, nil
 	}
 	if isSeed {
+		r.examine(t, o.Result, a)
 		r.seen.enter(o)
 		r.ballast.after(r.started.Load())
 	}

@@ -127,7 +127,7 @@ func (c resolved) systemWithDraws(plan faults.Plan) (*run.System, []faults.Param
 	if err != nil {
 		return nil, nil, fmt.Errorf("the plan's parameter %s is damaged: %w; remove it, or delete the plan", drawsParam, err)
 	}
-	verdict := checker.Result{Property: testProperty, Verdict: checker.Holds}
+	verdict := checker.Result{Property: testProperty, Verdict: checker.Holds, Witnessed: true}
 	if d.Of != digestOf(plan) {
 		verdict.Verdict = checker.Unknown
 		verdict.Detail = "the plan was changed, so the assertions of its actions do not apply; to run it without them, remove its parameter draws"

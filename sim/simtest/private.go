@@ -38,20 +38,29 @@ var skipType = "rapid.invalidData"
 
 // privateField follows a path from a pointer to a struct; nil if that does not lead to a V.
 func privateField[V any](from any, path string) *V {
+	v := privateValue(from, path)
+	if !v.IsValid() || v.Type() != reflect.TypeFor[V]() {
+		return nil
+	}
+	return v.Addr().Interface().(*V)
+}
+
+// privateValue follows such a path to a field that may be set. It returns the zero Value if there is none.
+func privateValue(from any, path string) reflect.Value {
 	v := reflect.ValueOf(from)
 	for name := range strings.SplitSeq(path, ".") {
 		for v.Kind() == reflect.Pointer || v.Kind() == reflect.Interface {
 			v = v.Elem()
 		}
 		if v.Kind() != reflect.Struct {
-			return nil
+			return reflect.Value{}
 		}
 		v = v.FieldByName(name)
 	}
-	if !v.CanAddr() || v.Type() != reflect.TypeFor[V]() {
-		return nil
+	if !v.CanAddr() {
+		return reflect.Value{}
 	}
-	return (*V)(v.Addr().UnsafePointer())
+	return reflect.NewAt(v.Type(), v.Addr().UnsafePointer()).Elem()
 }
 
 // listedInput points to the bits that rapid has not drawn yet. It is nil for random ones: rapid has a list only for a
@@ -120,6 +129,51 @@ func forgetFailure(t testing.TB) bool {
 	defer mu.Unlock()
 	*failed = false
 	return true
+}
+
+// testState are the private fields of a test that its assertions change.
+var testState = []string{"failed", "skipped", "finished", "output", "chatty"}
+
+// mute hides the assertions of a test until unmute is called. So it does for the parents that are waiting for this test
+// alone. None of them may have another subtest running. The function asserted reports whether one has failed since its last call.
+func mute(t testing.TB) (asserted func() bool, unmute func(), ok bool) {
+	var fields []reflect.Value
+	var failed []*bool
+	for path := ""; ; path += "parent." {
+		for _, name := range testState {
+			fields = append(fields, privateValue(t, path+name))
+		}
+		failed = append(failed, privateField[bool](t, path+failedField))
+		parallel, level := privateField[bool](t, path+"isParallel"), privateField[int](t, path+"level")
+		if parallel == nil || level == nil {
+			return nil, nil, false
+		}
+		if *parallel || *level <= 1 {
+			fields = append(fields, privateValue(t, path+"parent")) // a failure would spread to it
+			break
+		}
+	}
+	if slices.Contains(failed, nil) || slices.ContainsFunc(fields, func(v reflect.Value) bool { return !v.IsValid() }) {
+		return nil, nil, false
+	}
+	saved := make([]reflect.Value, len(fields))
+	for i, field := range fields {
+		saved[i] = reflect.ValueOf(field.Interface())
+		field.SetZero()
+	}
+	asserted = func() (some bool) {
+		for _, flag := range failed {
+			some = some || *flag
+			*flag = false
+		}
+		return some
+	}
+	unmute = func() {
+		for i, field := range fields {
+			field.Set(saved[i])
+		}
+	}
+	return asserted, unmute, true
 }
 
 // These return an error if an assumption does not hold.

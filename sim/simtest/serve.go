@@ -34,7 +34,7 @@ func (r *runner) served(t testing.TB) bool {
 
 // answer runs a plan for simctl. If the test fails meanwhile, that may be due to another run, so the plan runs again alone.
 func (r *runner) answer(t testing.TB, plan faults.Plan, opt run.Options) (*run.Result, error) {
-	if r.cfg.Parallel {
+	if r.cfg.Parallel && opt.Witnesses == nil {
 		r.serving.RLock()
 		result, err := r.answerOnce(t, attempt{plan: plan, parallel: true}, opt)
 		failed := t.Failed()
@@ -61,6 +61,9 @@ func (r *runner) answerOnce(t testing.TB, a attempt, opt run.Options) (result *r
 			tr.Find(checker.Result{Property: testProperty, Verdict: checker.Unknown, Detail: r.site.test + " was skipped, so nothing was checked"})
 		}
 		result = tr.shown()
+		if result != nil && opt.Witnesses != nil {
+			seekWitnesses(t, result, opt.Witnesses)
+		}
 	}
 	if test, ok := t.(*testing.T); ok {
 		test.Run("run", func(t *testing.T) { once(t) })

@@ -17,6 +17,7 @@ import (
 	"distsim/checker/recorded"
 	"distsim/checker/txn"
 	"distsim/cmd/simctl/internal/files"
+	"distsim/internal/checking/witness"
 )
 
 // checkFlags are what a user says about recorded histories.
@@ -220,6 +221,9 @@ func (a *app) checkFile(file string, opt recorded.Options, f *checkFlags) (check
 		return checked{}, in(file, err)
 	}
 	c.File = file
+	if c.verdict == checker.Holds && !hasWitness(h, f.level, &c) {
+		c.Warning = witness.CouldNotFail + "; a read must follow a write that succeeded"
+	}
 	return c, nil
 }
 

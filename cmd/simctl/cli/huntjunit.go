@@ -21,7 +21,7 @@ func (a *app) writeJUnit(s *subject.Subject, rep *scenarios.HuntReport, v verdic
 	if f.junit == nil {
 		return nil
 	}
-	t = cmp.Or(t, &testReport{lines: rep.Coverage.Lines()})
+	t = cmp.Or(t, &testReport{lines: coverageLines(rep)})
 	whole := gotest.Result{Name: "seeds", Action: gotest.Pass, Message: v.word() + ", " + v.reason, Elapsed: time.Duration(rep.WallNS)}
 	whole.Output = escape.Text(whole.Message + "\n" + rep.Vacuous() + "\n" + strings.Join(t.lines, "\n") + "\n" + t.logs)
 	if v.exit != exitOK {

@@ -8,6 +8,7 @@ import (
 	"distsim/cmd/simctl/internal/failure"
 	"distsim/cmd/simctl/internal/files"
 	"distsim/internal/advice"
+	"distsim/internal/checking/witness"
 	"distsim/internal/failure/cause"
 	"distsim/internal/hunt"
 	"distsim/scenarios"
@@ -22,13 +23,25 @@ func (a *app) showHunt(rep *scenarios.HuntReport, v verdict, test *testReport, f
 		if findings := append(planFindings(rep), huntFindings(rep, v.word(), f.keep || f.knownFile != "")...); len(findings) > 0 {
 			a.out.printf("\n%s\n", strings.Join(findings, "\n"))
 		}
-		a.showStatistics(rep, v, rep.Coverage.Lines(), huntFacts(rep, f))
+		a.showStatistics(rep, v, coverageLines(rep), huntFacts(rep, f))
 	}
 	if next := append(a.huntNextSteps(rep, f), howToAccept(rep, f)...); len(next) > 0 {
 		a.out.printf("\n%s\n", strings.Join(next, "\n"))
 	}
 	a.out.flush() // before the line on stderr; execute reports an error
 	fmt.Fprintln(a.err, a.timeTaken(rep, f))
+}
+
+// coverageLines describe what a hunt has exercised and, if it has passed, what it could not have found.
+func coverageLines(rep *scenarios.HuntReport) []string {
+	lines := rep.Coverage.Lines()
+	switch {
+	case rep.Internals().Sweep().Verdict() < hunt.OnlyKnown:
+		return lines
+	case rep.Test != nil: // it lists what was not tested
+		return append(lines, witness.Labelled("warning", rep.Coverage.Witnesses.Warnings())...)
+	}
+	return append(lines, rep.Coverage.Witnesses.Lines()...)
 }
 
 // showStatistics prints the seeds, some lines with labels, some facts, and the known causes.

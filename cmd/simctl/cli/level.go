@@ -9,6 +9,8 @@ import (
 	"distsim/checker/levels"
 	"distsim/checker/recorded"
 	"distsim/checker/txn"
+	"distsim/internal/checking/witness"
+	"distsim/sim/history"
 )
 
 // strongest asks which level of consistency a history keeps.
@@ -67,6 +69,26 @@ func checkAt(h *recorded.History, level string, budget checker.Budget) (checked,
 	c := checkedAs(h, verdict)
 	c.shown = next
 	return c, nil
+}
+
+// hasWitness reports whether a history that has passed gets another verdict once it is falsified.
+func hasWitness(h *recorded.History, level string, passed *checked) bool {
+	const property = "file"
+	judge := func(ops []history.Op) ([]checker.Result, error) {
+		falsified := *h
+		falsified.Ops = ops
+		c, err := checkAt(&falsified, level, 0)
+		c.shown.Property = property
+		return []checker.Result{c.shown}, err
+	}
+	if passed.shown.Verdict == checker.Violated { // a level above the strongest that holds
+		return true
+	}
+	search := witness.Search{History: h.Ops, Judge: judge, OfFile: true}
+	search.Results = []checker.Result{{Property: property, Verdict: checker.Holds}}
+	record := witness.New()
+	search.Run(record)
+	return record.Checker == witness.Found
 }
 
 // ladder says which levels hold, and why the next one does not; next is the result for that one, or

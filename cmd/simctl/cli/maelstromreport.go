@@ -14,6 +14,7 @@ import (
 	"distsim/cmd/simctl/internal/files"
 	"distsim/cmd/simctl/internal/maelstrom"
 	"distsim/cmd/simctl/internal/maelstrom/program"
+	"distsim/internal/checking/witness"
 	"distsim/internal/guests/guesttrace"
 	"distsim/internal/hunt"
 	"distsim/scenarios"
@@ -35,6 +36,10 @@ type maelstromReport struct {
 	Undecided string             `json:"undecided,omitempty"`
 	Loops     []string           `json:"loops,omitempty"` // work that never ends
 	Measures  []scenarios.Spread `json:"measures"`
+
+	// Of a pass: why it proves little, and what no seed has tested.
+	Warning   string   `json:"warning,omitempty"`
+	NotTested []string `json:"not_tested,omitempty"`
 
 	Causes []scenarios.Cause      `json:"causes,omitempty"` // with --keep-going
 	Known  []scenarios.KnownCause `json:"known,omitempty"`
@@ -163,6 +168,24 @@ func (r *maelstromReport) verdict(rep *scenarios.HuntReport) verdict {
 	return v
 }
 
+// noteGaps enters what the seeds could not have found.
+func (r *maelstromReport) noteGaps(record *witness.Record) {
+	if len(maelstrom.Unwitnessed(record)) > 0 {
+		r.Warning = witness.CouldNotFail + "; a read must follow a write that succeeded"
+	}
+	r.NotTested = append(witness.PropertiesLine(record.Untested()), record.Gaps()...)
+}
+
+func (r *maelstromReport) doubts() (facts []fact) {
+	if r.Warning != "" {
+		facts = append(facts, fact{"warning", r.Warning})
+	}
+	for _, line := range r.NotTested {
+		facts = append(facts, fact{"not tested", printable(line)})
+	}
+	return facts
+}
+
 // violation names the failure that counts.
 func (r *maelstromReport) violation(undecided bool) string {
 	if r.Failure != nil {
@@ -197,6 +220,9 @@ func maelstromReportOf(plans *failure.Finds, rep *scenarios.HuntReport, v scenar
 		}
 	}
 	r.plans = plans
+	if len(rep.Failures) == 0 {
+		r.noteGaps(rep.Coverage.Witnesses)
+	}
 	for _, x := range r.failures() {
 		if err := r.plans.Save(&x.Failure); err != nil {
 			return nil, in("--out", err)
@@ -275,7 +301,7 @@ func (a *app) showMaelstrom(r *maelstromReport, rep *scenarios.HuntReport, v sce
 	a.out.printf("\n")
 	failures := r.failures()
 	if len(failures) == 0 || !maelstrom.SpeaksForItself(failures[0].Property) {
-		a.showHuntFacts(rep, maelstromFacts(r, v))
+		a.showHuntFacts(rep, append(maelstromFacts(r, v), r.doubts()...))
 	}
 	if len(failures) == 0 {
 		return nil

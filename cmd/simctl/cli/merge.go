@@ -88,7 +88,7 @@ func (a *app) reportMerged(rep *scenarios.HuntReport, f *huntFlags) error {
 		for _, line := range totals.NotTested {
 			facts = append(facts, fact{"not tested", printable(line)})
 		}
-		a.showStatistics(rep, v, mapped(rep.Coverage.Lines(), printable), facts)
+		a.showStatistics(rep, v, mapped(coverageLines(rep), printable), facts)
 		for _, plan := range failure.PlanOfEachCause(rep) {
 			a.out.printf("\nreplay: %s\n", printable(a.env.Replay(plan)))
 		}

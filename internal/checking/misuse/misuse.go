@@ -19,6 +19,15 @@ type Foreign struct {
 
 func (f Foreign) Error() string { return f.Err.Error() }
 
+// Malformed is an error about an answer that does not fit its request. It counts as any other error, unless the history
+// was falsified.
+type Malformed struct{ Err error }
+
+func (m Malformed) Error() string { return m.Err.Error() }
+
+// Unwrap is the error itself.
+func (m Malformed) Unwrap() error { return m.Err }
+
 // NotA marks the error of a checker whose operations are those with an input of one type.
 func NotA[Input any](err error) error {
 	return Foreign{err, func(input any) bool {

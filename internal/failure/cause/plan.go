@@ -85,7 +85,7 @@ func Unpinned(plan faults.Plan) (_ faults.Plan, exists bool) {
 	}
 	p := *e.Unpinned
 	p.Scenario = plan.Scenario
-	p.Expect = &faults.Expect{Verdict: e.Verdict, Properties: e.Properties, Near: e.Near, Futures: e.Futures, Seeds: e.Seeds}
+	p.Expect = &faults.Expect{Verdict: e.Verdict, Properties: e.Properties, Near: e.Near, Futures: e.Futures, Seeds: e.Seeds, Tested: e.Tested}
 	if p.Rules().Has(semantics.RecordedCauses) {
 		p.Expect.Causes = e.Causes
 	}

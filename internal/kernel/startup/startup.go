@@ -44,6 +44,12 @@ type State struct {
 	// Broken is the first promise of the fault model that the run has broken because it lacks a later rule.
 	Broken error
 
+	// Kit says that the clients are those of package protocoltest, handlers or guests.
+	Kit bool
+
+	// Restarts are the records at which servers were restarted.
+	Restarts []uint64
+
 	// Idle names the invariants that have had nothing to judge so far.
 	Idle []string
 

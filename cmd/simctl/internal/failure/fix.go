@@ -161,6 +161,7 @@ func measure(ctx context.Context, file *subject.Plan, v *subject.Version, proper
 	if pinned {
 		was, now := f.Plan.Expect, file.Plan.Expect
 		now.Near, now.Futures, now.Seeds = was.Near, was.Futures, was.Seeds
+		now.Tested = was.Tested
 	} else {
 		file.Plan = f.Plan
 	}

@@ -3,11 +3,13 @@ package maelstrom
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
 
 	"distsim/checker"
+	"distsim/internal/checking/witness"
 	"distsim/scenarios"
 	"distsim/sim"
 	"distsim/sim/history"
@@ -36,10 +38,36 @@ func (c *cluster) judge() ([]checker.Result, error) {
 	h := c.world.History()
 	results, err := c.workload.judge(h)
 	succeeds, extras := c.eachSucceeds(h)
-	results = slices.Concat([]checker.Result{succeeds}, results, c.available(h), []checker.Result{c.wellFormed(h)}, extras)
+	before, after := []checker.Result{succeeds}, slices.Concat(c.available(h), []checker.Result{c.wellFormed(h)}, extras)
+	results = slices.Concat(witnessed(before), results, witnessed(after))
 	results = c.loops.qualify(results)
 	slices.SortStableFunc(results, func(a, b checker.Result) int { return rank(a) - rank(b) })
 	return results, err
+}
+
+// witnessed marks the verdicts on properties that any single response can violate.
+func witnessed(results []checker.Result) []checker.Result {
+	for i := range results {
+		results[i].Witnessed = true
+	}
+	return results
+}
+
+// Unwitnessed lists Maelstrom's own checks of a workload if none of them could have failed. record may be nil.
+func Unwitnessed(record *witness.Record) (names []string) {
+	if record == nil {
+		return nil
+	}
+	for _, name := range slices.Sorted(maps.Keys(record.Properties)) {
+		switch {
+		case IsExtra(name) || SpeaksForItself(name) || name == "availability":
+		case record.Is(name, witness.Found):
+			return nil
+		default:
+			names = append(names, name)
+		}
+	}
+	return names
 }
 
 func rank(r checker.Result) int {
@@ -79,7 +107,7 @@ func finalsAnswered(h []history.Op) checker.Result {
 			return violated(property, fmt.Sprintf("%s at %s got %s, %v after the last fault", call(op), requestOf(op).Node, why(op), recovery), op)
 		}
 	}
-	return holds(property)
+	return checker.Result{Property: property, Verdict: checker.Holds, Witnessed: true}
 }
 
 // measure takes Maelstrom's figures.

@@ -1,0 +1,169 @@
+package witness
+
+import (
+	"fmt"
+	"reflect"
+	"slices"
+	"time"
+
+	"distsim/sim/history"
+)
+
+// A cut selects operations by their index.
+type cut func(i int) bool
+
+// An original is a history that has passed.
+type original struct {
+	ops   []history.Op
+	calls []string // the request of each in words
+	ok    []int    // the indexes of those that succeeded
+}
+
+func originalOf(h []history.Op) *original {
+	o := &original{ops: h, calls: make([]string, len(h))}
+	for i := range h {
+		if h[i].Outcome == history.OK {
+			o.ok = append(o.ok, i)
+			o.calls[i] = h[i].Call()
+		}
+	}
+	return o
+}
+
+// before is the cut of the operations that began before a record of the trace.
+func (o *original) before(record uint64) cut {
+	return func(i int) bool { return o.ops[i].Invoked < record }
+}
+
+// divides reports whether there are successful operations both inside and outside a cut.
+func (o *original) divides(in cut) bool {
+	return slices.ContainsFunc(o.ok, in) && slices.ContainsFunc(o.ok, func(i int) bool { return !in(i) })
+}
+
+// failed claims that the operations of a cut have failed.
+func (o *original) failed(in cut) []history.Op {
+	h := slices.Clone(o.ops)
+	for _, i := range o.ok {
+		if in(i) {
+			h[i].Outcome, h[i].Output = history.Failed, nil
+		}
+	}
+	return h
+}
+
+// without leaves out the operations of a cut.
+func (o *original) without(in cut) (h []history.Op) {
+	for i := range o.ops {
+		if !in(i) {
+			h = append(h, o.ops[i])
+		}
+	}
+	return h
+}
+
+// repeated gives the operations outside a cut the answers of equal requests in it. It returns nil if that changes nothing.
+func (o *original) repeated(in cut) []history.Op {
+	answers := map[string]any{}
+	for _, i := range slices.Backward(o.ok) {
+		if in(i) {
+			answers[o.calls[i]] = o.ops[i].Output
+		}
+	}
+	var h []history.Op
+	for _, i := range o.ok {
+		answer, known := answers[o.calls[i]]
+		if !known || in(i) || reflect.DeepEqual(answer, o.ops[i].Output) {
+			continue
+		}
+		if h == nil {
+			h = slices.Clone(o.ops)
+		}
+		h[i].Output = answer
+	}
+	return h
+}
+
+// exchanged gives each operation the answer of the one of its kind before it, for checkers that compare an answer
+// with its own request. It leaves kinds with fewer than three different answers alone, since a rejection would only
+// show that the checker tells a read from a write. It returns nil if no kind is left.
+func (o *original) exchanged() (h []history.Op) {
+	type kind struct {
+		request string
+		answer  reflect.Type
+	}
+	groups := map[kind][]int{}
+	for _, i := range o.ok {
+		k := kind{kindOf(o.calls[i]), reflect.TypeOf(o.ops[i].Output)}
+		groups[k] = append(groups[k], i)
+	}
+	for _, group := range groups {
+		answers := map[string]bool{}
+		for _, i := range group {
+			answers[fmt.Sprint(o.ops[i].Output)] = true
+		}
+		if len(answers) < 3 {
+			continue
+		}
+		if h == nil {
+			h = slices.Clone(o.ops)
+		}
+		for n, i := range group[1:] {
+			h[i].Output = o.ops[group[n]].Output
+		}
+	}
+	return h
+}
+
+// varies reports whether the request of an operation has got another answer too.
+func (o *original) varies(op int) bool {
+	return slices.ContainsFunc(o.ok, func(i int) bool {
+		return o.calls[i] == o.calls[op] && !reflect.DeepEqual(o.ops[i].Output, o.ops[op].Output)
+	})
+}
+
+// scaled changes the speed of time, for checkers of leases and deadlines.
+func (o *original) scaled(times, by time.Duration) []history.Op {
+	h := slices.Clone(o.ops)
+	for i := range h {
+		h[i].InvokedAt = h[i].InvokedAt * times / by
+		h[i].ReturnedAt = h[i].ReturnedAt * times / by
+	}
+	return h
+}
+
+// racers lists the cuts of the clients that have a successful operation at the same time as another client. If only
+// one client has any, its processes stand for clients.
+func (o *original) racers() (all []cut) {
+	work := slices.DeleteFunc(slices.Clone(o.ok), func(i int) bool { return o.ops[i].Audit || o.ops[i].Setup })
+	actor := func(i int) int { return o.ops[i].ID.Client }
+	if !slices.ContainsFunc(work, func(i int) bool { return actor(i) != actor(work[0]) }) {
+		actor = func(i int) int { return o.ops[i].Process }
+	}
+	var actors, open []int
+	for _, i := range work {
+		open = slices.DeleteFunc(open, func(k int) bool { return o.ops[k].Returned < o.ops[i].Invoked })
+		for _, k := range open {
+			if actor(k) != actor(i) {
+				actors = append(actors, actor(k), actor(i))
+			}
+		}
+		open = append(open, i)
+	}
+	slices.Sort(actors)
+	for _, a := range slices.Compact(actors) {
+		all = append(all, func(i int) bool { return actor(i) == a && !o.ops[i].Audit && !o.ops[i].Setup })
+	}
+	return all
+}
+
+// spread picks at most n elements at even distances. The last is among them.
+func spread[T any](all []T, n int) []T {
+	if len(all) <= n {
+		return all
+	}
+	picked := make([]T, n)
+	for i := range picked {
+		picked[i] = all[(len(all)-1)*i/(n-1)]
+	}
+	return picked
+}

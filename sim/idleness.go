@@ -1,0 +1,68 @@
+package sim
+
+import "slices"
+
+// CheckedWhen declares when an invariant has something to judge. The invariant is checked as before. But a test lists it
+// as checked only if the condition was true after some event of some run, and otherwise under "not tested".
+// The condition is called as Invariant.Check is, until it returns true. The result is for one world.
+func CheckedWhen(inv Invariant, condition func(w *World, node NodeID) bool) Invariant {
+	return &conditional{Invariant: inv, condition: condition}
+}
+
+type conditional struct {
+	Invariant
+	condition func(*World, NodeID) bool
+	idle      idleness
+}
+
+func (c *conditional) look(w *World, id NodeID) {
+	c.idle.begin(w, c.Name())
+	if !c.idle.ended && c.condition(w, id) {
+		c.idle.end(w, c.Name())
+	}
+}
+
+// withConditions splits each result of CheckedWhen into its invariant and an observer, since the kernel goes by the
+// type of an invariant.
+func withConditions(all []Invariant) []Invariant {
+	for i := 0; i < len(all); i++ {
+		if c, ok := all[i].(*conditional); ok {
+			all = slices.Concat(all[:i], []Invariant{c.Invariant}, all[i+1:], []Invariant{Observe(c.look)})
+			i-- // it may have another condition
+		}
+	}
+	return all
+}
+
+// idleness tells the runner whether an invariant has had anything to judge. If not, a test calls it not tested.
+type idleness struct{ begun, ended bool }
+
+// begin precedes each check.
+func (i *idleness) begin(w *World, name string) {
+	if !i.begun {
+		i.begun = true
+		w.startup.Idle = append(w.startup.Idle, name)
+	}
+}
+
+// end follows a check that could have failed.
+func (i *idleness) end(w *World, name string) {
+	if i.ended {
+		return
+	}
+	i.begin(w, name)
+	i.ended = true
+	if at := slices.Index(w.startup.Idle, name); at >= 0 {
+		w.startup.Idle = slices.Delete(w.startup.Idle, at, at+1)
+	}
+}
+
+// settle follows a look of an invariant with a time bound. A run that ends while the invariant waits has not decided it.
+func (i *idleness) settle(w *World, name string, waits bool) {
+	if !waits {
+		i.end(w, name)
+	} else if i.ended {
+		*i = idleness{}
+		i.begin(w, name)
+	}
+}

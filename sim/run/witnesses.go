@@ -1,0 +1,75 @@
+package run
+
+import (
+	"errors"
+	"slices"
+
+	"distsim/checker"
+	"distsim/internal/checking/witness"
+	"distsim/internal/guests"
+	"distsim/sim/history"
+)
+
+// checkers are those of a finished run.
+type checkers struct {
+	judge    func() ([]checker.Result, error) // may be nil
+	asked    bool                             // the judge has given the results
+	results  []checker.Result
+	hasCheck bool
+	excused  bool // System.AllowNoSuccess
+}
+
+// SeekWitnesses fills in Coverage.Witnesses, unless known is nil. It does not look for the witnesses that are known.
+// The function asserted is that of a witness.Search. It is not part of the API.
+func (r *Result) SeekWitnesses(known *witness.Record, asserted func() bool) {
+	if known == nil || r.World == nil || r.Coverage == nil {
+		return
+	}
+	c, record := &r.checkers, witness.New()
+	r.Coverage.Witnesses = record
+	record.HasJudge, record.HasCheck = c.judge != nil, c.hasCheck
+	record.Kit, record.Excused = r.World.Internals().State().Kit, c.excused
+	record.Count(r.Operations)
+	passes := len(r.Findings) == 0 && !slices.ContainsFunc(c.results, func(x checker.Result) bool { return x.Verdict != checker.Holds })
+	for _, p := range r.Properties {
+		judged := slices.ContainsFunc(c.results, func(x checker.Result) bool { return x.Property == p.Name })
+		switch {
+		case p.Name == guests.SharedVolumeProperty: // a limit, and no property of the service
+		case p.Verdict.Broken() && judged:
+			record.Raise(p.Name, witness.Found)
+			record.Checker = witness.Found
+		case judged || p.Verdict == checker.Unknown:
+		case p.Vacuous:
+			record.Raise(p.Name, witness.Idle)
+		default:
+			record.Raise(p.Name, witness.Found)
+		}
+	}
+	if c.asked && passes {
+		r.falsify(record, known, asserted)
+	}
+}
+
+// errUnread counts as a rejection.
+var errUnread = errors.New("the checker has not read the history")
+
+// falsify shows falsified histories to the checker. One that reads only the rest of the world is taken at its word.
+func (r *Result) falsify(record, known *witness.Record, asserted func() bool) {
+	world := r.World.Internals()
+	defer world.ShowHistory(nil)
+	judge := func(h []history.Op) ([]checker.Result, error) {
+		read := false
+		world.ShowHistory(func() []history.Op {
+			read = true
+			return h
+		})
+		results, err := r.checkers.judge()
+		if !read {
+			return nil, errUnread
+		}
+		return results, err
+	}
+	search := witness.Search{History: r.Operations, Results: r.checkers.results, Restarts: world.State().Restarts}
+	search.Judge, search.Known, search.Asserted = judge, known, asserted
+	search.Run(record)
+}
