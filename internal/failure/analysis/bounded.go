@@ -36,7 +36,7 @@ func begin(failed *run.Result, grace time.Duration) step {
 	if failed.Guests.Any() {
 		return step{}
 	}
-	return step{overrun.Start(grace), new(atomic.Bool)}
+	return step{overrun.Start(grace, failed.World == nil), new(atomic.Bool)}
 }
 
 // runWork is what a run may cost beside its records, also in another process.

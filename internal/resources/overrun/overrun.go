@@ -38,21 +38,27 @@ type Guard struct {
 	reason   string
 }
 
-// Start begins to watch a search that may take some time beside that for its records.
-func Start(grace time.Duration) *Guard {
-	return Resume(evidence.Allowance{Time: grace, Heap: mostHeap})
+// Start begins to watch a search that may take some time beside that for its records. If it is remote, its runs are in another process.
+func Start(grace time.Duration, remote bool) *Guard {
+	return resume(evidence.Allowance{Time: grace, Heap: mostHeap}, busyClock(remote, time.Now, cputime.Used), liveHeap)
 }
 
-// Resume watches a part of a search, which may be in another process. It returns nil for the zero Allowance.
-func Resume(a evidence.Allowance) *Guard { return resume(a, busyClock(), liveHeap) }
+// Resume watches a part of a search, in the process that makes its runs. It returns nil for the zero Allowance.
+func Resume(a evidence.Allowance) *Guard {
+	return resume(a, busyClock(false, time.Now, cputime.Used), liveHeap)
+}
 
-// busyClock advances with the CPU time of this process, so that a busy machine ends no search. But it is no faster than
-// real time, since other tests may run in parallel, and at least a quarter as fast, since the runs may be in another process.
-func busyClock() func() time.Time {
-	began, before := time.Now(), cputime.Used()
+// busyClock advances with the CPU time of this process, so that neither a busy machine nor a suspension ends a search.
+// It is no faster than real time, since other tests may run in parallel. It does not see the CPU time of remote runs,
+// so with those it is at least a quarter as fast as real time.
+func busyClock(remote bool, now func() time.Time, cpu func() time.Duration) func() time.Time {
+	began, before := now(), cpu()
 	return func() time.Time {
-		passed := time.Since(began)
-		return began.Add(min(max(cputime.Used()-before, passed/4), passed))
+		passed, used := now().Sub(began), cpu()-before
+		if remote {
+			used = max(used, passed/4)
+		}
+		return began.Add(min(used, passed))
 	}
 }
 

@@ -50,6 +50,18 @@ func TestOnlyTheGrowthOfTheHeapCounts(t *testing.T) {
 	}
 }
 
+func TestRealTimeCountsOnlyForRemoteRuns(t *testing.T) {
+	for remote, want := range map[bool]time.Duration{false: time.Second, true: 25 * time.Second} {
+		var now time.Time
+		var cpu time.Duration
+		clock := busyClock(remote, func() time.Time { return now }, func() time.Duration { return cpu })
+		now, cpu = now.Add(100*time.Second), time.Second
+		if got := clock().Sub(time.Time{}); got != want {
+			t.Errorf("remote %t: 1 CPU-second in 100 seconds counts as %v, want %v", remote, got, want)
+		}
+	}
+}
+
 func TestWithoutAnAllowanceNothingEnds(t *testing.T) {
 	g := Resume(evidence.Allowance{})
 	if g.Count(1); g.Ends() || g.Reason() != "" {
