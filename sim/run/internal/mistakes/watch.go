@@ -3,6 +3,7 @@
 //
 //	code.go      what the code of a node calls; see package source
 //	memory.go    memory that incarnations, nodes or runs share
+//	closures.go  closures that incarnations or nodes share
 //	messages.go  memory that a message shares
 //	regions.go   the memory that a value refers to
 //	alone.go     when that can be read safely
@@ -15,6 +16,7 @@ import (
 	"runtime"
 	"slices"
 	"sync/atomic"
+	"unsafe"
 
 	"distsim/sim"
 )
@@ -54,9 +56,10 @@ type Watch struct {
 	Found
 
 	memory     memory
-	goroutines bool // a node may start some
-	locks      bool // see source.Report
-	crowded    bool // other runs have not ended in time
+	closures   map[unsafe.Pointer]boot // the first that has got each
+	goroutines bool                    // a node may start some
+	locks      bool                    // see source.Report
+	crowded    bool                    // other runs have not ended in time
 	counted    atomic.Bool
 }
 
@@ -71,6 +74,9 @@ func (w *Watch) Boot(id sim.NodeID, node any, build func() sim.Node) (goroutines
 		w.World.Internals().Observe(&messages{Watch: w})
 	}
 	goroutines = w.readCode(node, build, id.IsServer())
+	if id.IsServer() {
+		w.noteClosures(id, node)
+	}
 	if id.IsServer() && build != nil {
 		if first {
 			w.Servers = append(w.Servers, node)

@@ -42,6 +42,9 @@ func (s *scan) noteWrites(f *file, n ast.Node) {
 			s.noteWrite(v, decl{n, f})
 		}
 	}
+	if call, ok := n.(*ast.CallExpr); ok {
+		s.noteCall(f, call)
+	}
 	if e, ok := n.(*ast.SelectorExpr); ok {
 		if v, ok := f.outerVariable(e); ok && v.isChangedBy(e.Sel.Name) {
 			s.noteWrite(v, decl{n, f})
