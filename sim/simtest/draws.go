@@ -63,6 +63,7 @@ func (m StateMachine[Op]) act(t *testing.T, h *search, seed uint64, bits []uint6
 			}
 			panic(enough{})
 		}()
+		defer h.actions.watch(t)()
 		actions(t, c)
 		return true
 	})

@@ -29,10 +29,15 @@ func (r *runner) budgets(failed *run.Result, limit time.Duration) (shrink, later
 	switch {
 	case failed.Guests.Any():
 		return work(limit), work(limit / 3)
-	case r.cfg.Parallel && !r.hunt.KeepGoing:
+	case r.inBatches() && !r.hunt.KeepGoing:
 		limit /= parallelShare
 	}
 	return work(limit), work(limit)
+}
+
+// inBatches reports whether the runs are now seeds in parallel. Saved plans, a single seed and rapid's checks are not.
+func (r *runner) inBatches() bool {
+	return r.parallel && !r.began.IsZero() && r.order.from != r.order.to
 }
 
 // announce says how long the analysis of a run with guests takes, if it uses up its budgets.

@@ -4,6 +4,7 @@ package simtest
 
 import (
 	"os"
+	"os/signal"
 	"runtime"
 	"slices"
 	"strings"
@@ -31,6 +32,14 @@ func interrupting(at int) func(*testing.T, *sim.World) {
 
 func init() {
 	systems["interrupted"] = system{cfg: bolt(), build: interrupting(60)}
+	properties["interrupted with a handler"] = func(t *testing.T) {
+		own := make(chan os.Signal, 4)
+		signal.Notify(own, os.Interrupt)
+		Run(t, bolt(), interrupting(60))
+		<-own
+		<-own
+		t.Logf("the handler has got %d interrupts", 2+len(own))
+	}
 	properties["interrupted with inputs"] = func(t *testing.T) {
 		build := interrupting(8)
 		CheckWith(t, bolt(), rapid.Int(), func(w *sim.World, _ int) { build(t, w) })
@@ -50,4 +59,10 @@ func TestCtrlCKeepsTheViolationAndTheBestPlan(t *testing.T) {
 			t.Errorf("%s: the tests went on after Ctrl-C:\n%s", system, output)
 		}
 	}
+}
+
+// docs/debugging.md says so.
+func TestAHandlerOfTheTestGetsCtrlCTwice(t *testing.T) {
+	t.Parallel()
+	newModule(t).fails(t, "interrupted with a handler", "", "the handler has got 2 interrupts")
 }

@@ -27,6 +27,8 @@ var (
 	inputField    = "s.buf"     // the bits that are left, unless they are random
 	recordsField  = "s.persist" // whether the bits are recorded
 	randomField   = "s.ctx"     // the generator of random bits, with the words a to d
+	bitsField     = "s.data"    // the recorded bits
+	groupsField   = "s.groups"  // the recorded groups of bits, with the fields label and discard
 	logsField     = "tbLog"
 	loggerField   = "rawLog"
 	testLockField = "mu"
@@ -38,20 +40,26 @@ var skipType = "rapid.invalidData"
 
 // privateField follows a path from a pointer to a struct; nil if that does not lead to a V.
 func privateField[V any](from any, path string) *V {
+	v := privateValue(from, path)
+	if !v.CanAddr() || v.Type() != reflect.TypeFor[V]() {
+		return nil
+	}
+	return (*V)(v.Addr().UnsafePointer())
+}
+
+// privateValue is the field at a path; the zero Value if there is none.
+func privateValue(from any, path string) reflect.Value {
 	v := reflect.ValueOf(from)
 	for name := range strings.SplitSeq(path, ".") {
 		for v.Kind() == reflect.Pointer || v.Kind() == reflect.Interface {
 			v = v.Elem()
 		}
 		if v.Kind() != reflect.Struct {
-			return nil
+			return reflect.Value{}
 		}
 		v = v.FieldByName(name)
 	}
-	if !v.CanAddr() || v.Type() != reflect.TypeFor[V]() {
-		return nil
-	}
-	return (*V)(v.Addr().UnsafePointer())
+	return v
 }
 
 // listedInput points to the bits that rapid has not drawn yet. It is nil for random ones: rapid has a list only for a
@@ -72,6 +80,54 @@ func isRecorded(t *rapid.T) bool { return *privateField[bool](t, recordsField) }
 // isLogged reports whether rapid prints the draws of a check.
 func isLogged(t *rapid.T) bool {
 	return *privateField[bool](t, logsField) || *privateField[*log.Logger](t, loggerField) != nil
+}
+
+// The labels of the groups of bits for a step of t.Repeat and for an action that it tries, and the log line with its name.
+const (
+	stepLabel   = "Repeat@repeat"
+	actionLabel = "action"
+	actionLine  = "[rapid] draw action: "
+)
+
+// A drawGroup is some bits that rapid has drawn for one purpose.
+type drawGroup struct {
+	label     string
+	discarded bool
+}
+
+// recordDraws has rapid record the draws of a check, and log them. undo turns both off again, and drops the record.
+func recordDraws(t *rapid.T, to *log.Logger) (undo func()) {
+	records, logger := privateField[bool](t, recordsField), privateField[*log.Logger](t, loggerField)
+	*records, *logger = true, to
+	return func() {
+		*records, *logger = false, nil
+		for _, path := range []string{bitsField, groupsField} {
+			if v := privateValue(t, path); v.CanAddr() {
+				reflect.NewAt(v.Type(), v.Addr().UnsafePointer()).Elem().SetZero()
+			}
+		}
+	}
+}
+
+// countDrawGroups is the number of recorded groups. It is 0 if rapid has changed, so that no action is reported.
+func countDrawGroups(t *rapid.T) int {
+	if v := privateValue(t, groupsField); v.Kind() == reflect.Slice && v.Type().Elem().Kind() == reflect.Struct {
+		return v.Len()
+	}
+	return 0
+}
+
+// drawGroups are the recorded groups, in the order in which they began.
+func drawGroups(t *rapid.T) (all []drawGroup) {
+	groups := privateValue(t, groupsField)
+	for i := range countDrawGroups(t) {
+		label, discard := groups.Index(i).FieldByName("label"), groups.Index(i).FieldByName("discard")
+		if label.Kind() != reflect.String || discard.Kind() != reflect.Bool {
+			return nil
+		}
+		all = append(all, drawGroup{label.String(), discard.Bool()})
+	}
+	return all
 }
 
 // isSkip reports whether a panic is the one with which rapid skips a check.

@@ -41,8 +41,16 @@ func CheckStateMachine[Op any](t *testing.T, cfg Config, m StateMachine[Op], act
 	case cfg.System != nil || cfg.Script != nil || cfg.Setup != nil || cfg.Probe != nil:
 		t.Fatal("simtest: the actions of CheckStateMachine decide the whole run; remove System, Script, Setup and Probe from its Config")
 	}
+	var notes []string
+	if len(cfg.Faults.Kinds) > 0 {
+		notes = append(notes, noEffect("Faults", "the actions of a state machine are all its faults"))
+	}
+	if cfg.Chaos != 0 {
+		notes = append(notes, noEffect("Chaos", "the fault phase of a state machine lasts as long as its actions"))
+	}
 	cfg.Faults = faults.Model{}
 	h := newSearch(t, cfg, nil)
+	h.notes = notes
 	if h.order.noFaults {
 		say(t, fmt.Sprintf("simtest: %s: SIM_NO_FAULTS does not apply to a state machine, whose actions are all its faults\n", t.Name()))
 		h.order.noFaults = false
@@ -54,6 +62,7 @@ func CheckStateMachine[Op any](t *testing.T, cfg Config, m StateMachine[Op], act
 		bits := bitsLeft(t)
 		c := newCluster(t, h, m)
 		defer c.noteAssertion(bits)
+		defer h.actions.watch(t)()
 		actions(t, c)
 		c.judge()
 	})

@@ -82,7 +82,7 @@ func (r *runner) sum(t *testing.T) {
 		summary += labelledLines("undecided", []string{sweep.Undecided.Describe(sweep.Ran)})
 	}
 	if !t.Failed() {
-		summary += r.gaps(t, offered > 1) + r.fewChecks()
+		summary += r.ignoredSettings() + r.gaps(t, offered > 1) + r.fewChecks()
 	}
 	lines := cause.Summary(sweep.Tallies, started-uint64(r.seen.skipped))
 	if testing.Verbose() {

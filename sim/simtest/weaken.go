@@ -38,6 +38,7 @@ type Weakened struct {
 //	simtest.Weaken(t, cfg, cluster).Want("lying-disk", "erased-disk")
 //
 // It runs as many seeds as [Run] for each weakening, and honors SIM_SEED, SIM_SEEDS and SIM_TIME, but not SIM_CPU_TIME.
+// Config.KeepGoing, StopEarly, Repeat, Marks and Demand do not apply.
 func Weaken(t *testing.T, cfg Config, build func(w *sim.World), own ...Weakening) *Weakened {
 	t.Helper()
 	r := newRunner(t, cfg, func(_ testing.TB, w *sim.World) { add(build, w) })
@@ -53,6 +54,9 @@ func Weaken(t *testing.T, cfg Config, build func(w *sim.World), own ...Weakening
 	test, err := cfg.complete().weakened(build, own)
 	if err != nil {
 		fatalf(t, "simtest: %v", err)
+	}
+	for _, line := range cfg.ignoredByWeaken() {
+		say(t, fmt.Sprintf("simtest: %s: note: %s\n", t.Name(), line))
 	}
 	if !o.chosen && o.keepOn == 0 { // SIM_CPU_TIME does not limit it
 		o.to = uint64(r.cfg.Seeds)

@@ -37,6 +37,9 @@ type State struct {
 	// NoPowerLoss keeps the liveness phase from crashing servers, under the rule LivenessWithinModel.
 	NoPowerLoss bool
 
+	// AskedBuggify says that a node has called Env.Buggify while that could return true.
+	AskedBuggify bool
+
 	// If MaxDown is set, TooManyDown is the first fault that has exceeded it by the rule of package down.
 	MaxDown     int
 	TooManyDown error
