@@ -54,7 +54,10 @@ func (s *Search) Run(record *Record) {
 	s.Known = New().Plus(s.Known)
 	s.noteProperties()
 	s.noteRestarts()
-	record.Runs, record.Checker = 1, max(record.Checker, Missing)
+	record.Runs = 1
+	if history.Count(s.History).OK > 0 { // otherwise the test has a better message, or its checker looks at the world
+		record.Checker = max(record.Checker, Missing)
+	}
 	if len(s.sought) == 0 {
 		return
 	}
@@ -63,7 +66,9 @@ func (s *Search) Run(record *Record) {
 	}
 	s.search(s.History)
 	for _, name := range s.sought {
-		record.Checker = max(record.Checker, record.Properties[name])
+		if record.Is(name, Found) {
+			record.Checker = Found
+		}
 	}
 	if s.original != nil && !s.hung {
 		s.ask(slices.Clone(s.History)) // a checker that remembers its latest history is left with the true one

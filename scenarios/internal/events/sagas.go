@@ -80,6 +80,7 @@ func judgeOrders(v engine.Values, h []history.Op) checker.Result {
 	}
 	r := saga.Audit(answerOf(last).Events, sagaSteps(v))
 	result.Verdict, result.Checked = checker.Holds, r.Orders
+	result.Witnessed = r.Orders > 0
 	if r.Open != "" {
 		result.Verdict, result.Anomaly, result.Detail = checker.Violated, "half done", "half done: "+r.Detail
 		result.Ops = append([]history.Op{*last}, appendsAbout(h, r.Open)...)

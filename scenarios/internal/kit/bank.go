@@ -23,7 +23,7 @@ func JudgeBank(v engine.Values, w *sim.World) ([]checker.Result, error) {
 		if r.Property != Conserved || r.Verdict != checker.Holds || !known {
 			continue
 		}
-		results[i].Vacuous = false
+		results[i].Vacuous, results[i].Witnessed = false, true
 		if sum != want {
 			results[i].Verdict = checker.Violated
 			results[i].Detail = fmt.Sprintf("at the end the accounts hold a total of %d instead of %d", sum, want)
