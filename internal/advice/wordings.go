@@ -13,7 +13,6 @@ const (
 	AllowNoSuccess
 	SetDate
 	FewerFaults
-	AddAudit
 	AddProbe
 	FailOnExceptions
 	FailOnSilence
@@ -93,10 +92,6 @@ var wordings = [...]struct{ goTest, compose, historyFile string }{
 	FewerFaults: {
 		goTest:  "use fewer faults or a longer fault phase",
 		compose: "list fewer kinds in x-sim.faults",
-	},
-	AddAudit: {
-		goTest:  "add an audit",
-		compose: "add a service with x-sim.role: audit",
 	},
 	AddProbe: {
 		goTest:  "set Config.Probe",

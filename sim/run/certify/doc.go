@@ -25,6 +25,9 @@
 // reruns that are reseeded from a record on. The latter count only if the changed code runs exactly as
 // before up to that record, since a shift in timing would steer all of them past the bug at once.
 //
+// A change that keeps the test from finding anything is no fix. So Expect.Tested records what the runs could have found
+// before the change, and Check demands the same of the runs after it; see Certificate.Lost.
+//
 // # What a certificate can miss
 //
 //   - Perturbed plans miss a bug that keeps its failure rate in less than 1 case of 1,000. That is 2 of 1,000 if a budget
@@ -33,6 +36,7 @@
 //   - Runs with the same trace count once. So a fix cannot be confirmed for a system whose runs do not vary with the seed.
 //   - Retimed plans keep the seed, and aim the faults at other events. They can find a bug that has moved, but their passes
 //     are not evidence.
+//   - A plan without Expect.Tested, as earlier releases wrote it, demands only that some operation succeeds.
 //   - Only plans with guests or an audit record their causes. For others, every violation of the property counts.
 //   - Violations of other properties are listed, and do not change the verdict. A run that one of them ends early is no
 //     pass.
