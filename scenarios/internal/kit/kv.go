@@ -61,6 +61,9 @@ func AddServers(b *engine.Build, cfg kv.Config) {
 	}
 	b.World.AddInvariant(kv.Invariants()...)
 	b.World.AddInvariant(CatchUp("raft"))
+	if state := b.World.Internals().State(); b.Values.Int("nodes") == 1 {
+		state.Unchecked = append(state.Unchecked, "elections and replication, since the cluster has one server")
+	}
 }
 
 // AllKinds is a mix with writes of every kind.
