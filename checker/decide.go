@@ -1,7 +1,6 @@
 package checker
 
 import (
-	"cmp"
 	"math"
 
 	"distsim/sim/history"
@@ -23,14 +22,14 @@ type finding struct {
 
 	work      int64  // the steps of all searches that led to it, and their comparisons
 	stuck     uint64 // the latest return such that the answers before it are known to have a legal order
-	suspicion string // why it is probably violated, although unknown
+	exhausted uint64 // the latest stuck of a shortcut that has tried all of its orders; 0: none has
 }
 
 // after adds what an earlier search of the same view has found.
 func (f finding) after(earlier finding) finding {
 	f.work += earlier.work
 	f.stuck = max(f.stuck, earlier.stuck)
-	f.suspicion = cmp.Or(f.suspicion, earlier.suspicion)
+	f.exhausted = max(f.exhausted, earlier.exhausted)
 	return f
 }
 

@@ -56,9 +56,12 @@ func SetMemory(choices int, porcupineBytes int64) (reset func()) {
 }
 
 // ByGuidance is the result of the guided search alone, for a model without partitions.
-func ByGuidance(h []history.Op, model porcupine.Model, unknown any) (holds, suspect bool) {
+func ByGuidance(h []history.Op, model porcupine.Model, unknown any) (holds, exhausted bool) {
 	p := (&userModel{Model: model, h: h, seed: maphash.MakeSeed(), unknown: unknown, declared: true}).partitions()[0]
 	s, _ := withDefaults(erase(p.spec()))
 	f := byGuidance(s, p.ops, allowance{steps: 1_000_000})
-	return f.verdict == Holds, f.suspicion != ""
+	return f.verdict == Holds, f.exhausted != 0
 }
+
+// IsShipped reports whether a Step is exempt from the check for determinism.
+var IsShipped = isShipped

@@ -90,8 +90,8 @@ func TestGuidedSearchAgreesWithBruteForce(t *testing.T) {
 	for i := range 600 {
 		h := storeHistory(random, 9, 2+i%7, storeBugs[i%len(storeBugs)])
 		legal := histories.Linearizable(h)
-		if holds, suspect := checker.ByGuidance(h, fromEmpty(storeStep), ops.Result{}); holds != legal || suspect == legal {
-			t.Fatalf("%v: holds: %t, suspect: %t; by brute force it is legal: %t", h, holds, suspect, legal)
+		if holds, exhausted := checker.ByGuidance(h, fromEmpty(storeStep), ops.Result{}); holds != legal || exhausted == legal {
+			t.Fatalf("%v: holds: %t, exhausted: %t; by brute force it is legal: %t", h, holds, exhausted, legal)
 		}
 		if r := mustCheck(t, h, fromEmpty(storeStep), 0, ops.Result{}); (r.Verdict == checker.Holds) != legal || r.Evidence.Warning != "" {
 			t.Fatalf("%v: got %+v; by brute force it is legal: %t", h, r, legal)
@@ -140,8 +140,11 @@ func TestFailedGuidanceProvesNothing(t *testing.T) {
 		return true, in.(string) + s.(string)
 	})
 	h := inTurn("a", history.Unknown, "b", history.Unknown, "get", "ba")
-	if holds, suspect := checker.ByGuidance(h, reversed, ""); holds || suspect {
-		t.Errorf("holds: %t, suspect: %t; want neither", holds, suspect)
+	if holds, _ := checker.ByGuidance(h, reversed, ""); holds {
+		t.Error("the guided search has found an order")
+	}
+	if r := mustCheck(t, h, reversed, 0, ""); r.Verdict != checker.Holds || r.Evidence.Warning != "" {
+		t.Errorf("got %s with the warning %q, want a legal order", r.Detail, r.Evidence.Warning)
 	}
 }
 

@@ -1,6 +1,7 @@
 package checker
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"hash/maphash"
@@ -121,8 +122,8 @@ func (p *modelPart) check(budget Budget) Result {
 	if r.Verdict == Violated {
 		r.Detail += p.assumption()
 	}
-	if r.Verdict == Holds && r.Evidence.Warning == "" {
-		r.Evidence.Warning = p.blindSpot()
+	if w := r.Evidence.Warning; r.Verdict == Holds && (w == "" || w == needsEqual) {
+		r.Evidence.Warning = cmp.Or(p.blindSpot(), w)
 	}
 	r.Evidence.Work, p.model.work = p.model.work, 0
 	for i := range r.Ops {

@@ -24,6 +24,9 @@ func watched(state any) watchedState { return watchedState{state, fingerprint(re
 
 func (w watchedState) changed() bool { return watched(w.state).print != w.print }
 
+// glance is how many steps of a history that holds are taken again to check the specification.
+const glance = 6
+
 // impurity repeats the start of a search, and says how a state was modified in it; "" if none was.
 // It takes only a glance at a history that holds, because most do.
 func (q *inquiry) impurity(verdict Verdict) string {
@@ -33,7 +36,6 @@ func (q *inquiry) impurity(verdict Verdict) string {
 	if t := reflect.TypeOf(q.spec.Init()); t != nil && (t.Kind() == reflect.String || t.Kind() <= reflect.Complex128) {
 		return ""
 	}
-	const glance = 6
 	until, limit := everything, min(firstRound*nextRound, q.budget.steps())
 	if verdict == Holds {
 		until, limit = q.ops[min(glance, len(q.ops)-1)].Invoked, glance

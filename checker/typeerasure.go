@@ -12,6 +12,8 @@ import (
 type specTypes struct {
 	state, input, output reflect.Type
 
+	step any // the Step of the Spec, with its types
+
 	isInput, isOutput func(any) bool
 	newStates         func(capacity int) states
 }
@@ -67,7 +69,7 @@ func erase[S, I, O any](s Spec[S, I, O]) completeSpec {
 	}
 	e.types = &specTypes{
 		state: reflect.TypeFor[S](), input: reflect.TypeFor[I](), output: reflect.TypeFor[O](),
-		isInput: is[I], isOutput: is[O],
+		step: s.Step, isInput: is[I], isOutput: is[O],
 		newStates: func(capacity int) states {
 			return &typedStates[S, I, O]{next: s.Step, same: equal, digest: s.Hash, slots: make([]S, 0, capacity)}
 		},

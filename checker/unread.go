@@ -3,6 +3,7 @@ package checker
 import (
 	"reflect"
 	"slices"
+	"sort"
 	"strconv"
 	"strings"
 
@@ -12,27 +13,42 @@ import (
 // An operation of unknown outcome may never take effect, so an order without some of them is legal for the whole history.
 // A queue, a set or a map does not need those whose values nobody reads. Other objects may, so a failure proves nothing.
 
-// byOmission searches without the unread writes. It returns Holds or Unknown.
+// byOmission searches without the unread writes. If an answer stops that search, it tries again with ever more of
+// those that began before the answer, the latest first, until it gets further.
+// It returns Holds or Unknown.
 func byOmission(s completeSpec, view []history.Op, limit allowance) finding {
-	rest := withoutUnread(view)
-	if len(rest) == len(view) {
+	unread := unreadWrites(view)
+	if len(unread) == 0 {
 		return finding{verdict: Unknown}
 	}
-	f := s.byDescent(rest, limit.ofShortcut())
-	if f.verdict == Violated {
-		f.verdict = Unknown
-		if state := reflect.ValueOf(s.Init()); !state.CanInt() && !state.CanUint() { // a sum does not show its terms
-			f.suspicion = "no order exists unless a write of unknown outcome matters although nobody reads its value"
+	search := func(left []int, limit allowance) finding {
+		var rest []history.Op
+		for i := range view {
+			if _, omitted := slices.BinarySearch(left, i); !omitted {
+				rest = append(rest, view[i])
+			}
 		}
+		return s.byDescent(rest, limit)
+	}
+	limit = limit.ofShortcut()
+	f := ofSomeOrders(search(unread, limit))
+	end := sort.Search(len(unread), func(i int) bool { return view[unread[i]].Invoked > f.stuck })
+	limit.steps /= int64(max(end, 1))
+	for n := 1; n <= end && f.stuck == f.exhausted; n++ {
+		more := search(slices.Concat(unread[:end-n], unread[end:]), limit)
+		if more.verdict == Holds {
+			return more.after(f)
+		}
+		f = f.after(more)
 	}
 	return f
 }
 
-// withoutUnread drops each operation of unknown outcome that has a value which no other input has in that field, and no output shows.
+// unreadWrites has the index of each operation of unknown outcome that has a value which no other input has in that field, and no output shows.
 // Only those fields of inputs count of which outputs show some such value.
-func withoutUnread(view []history.Op) []history.Op {
+func unreadWrites(view []history.Op) (writes []int) {
 	if len(view) >= longHistory { // the cost is quadratic
-		return view
+		return nil
 	}
 	type use struct {
 		field int
@@ -60,13 +76,12 @@ func withoutUnread(view []history.Op) []history.Op {
 			}
 		}
 	}
-	var rest []history.Op
 	for i := range view {
-		if view[i].Outcome == history.OK || !slices.ContainsFunc(unread[i], func(field int) bool { return isRead[field] }) {
-			rest = append(rest, view[i])
+		if view[i].Outcome != history.OK && slices.ContainsFunc(unread[i], func(field int) bool { return isRead[field] }) {
+			writes = append(writes, i)
 		}
 	}
-	return rest
+	return writes
 }
 
 // inputOf is the input as the client recorded it.

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/anishathalye/porcupine"
@@ -49,7 +50,7 @@ func TestUnreadWritesHideNoBugOfAQueue(t *testing.T) {
 		{"correct, but only with unread items", "length", 9, checker.Unknown},
 	} {
 		r := mustCheck(t, inTurn(append(start, c.in, c.out)...), queueOfNumbers, 4000, history.Unknown)
-		if r.Verdict != c.want || r.Evidence.Suspect != (c.want == checker.Unknown) {
+		if r.Verdict != c.want || strings.Contains(r.Evidence.Warning, "points to a bug") != (c.want == checker.Unknown) {
 			t.Errorf("%s: got %v, want %v: %s", c.name, r.Verdict, c.want, r.Detail)
 		}
 	}
@@ -78,6 +79,31 @@ func TestNoBugOfAMapHidesAmongTheUndecided(t *testing.T) {
 		r := mustCheck(t, inTurn(append(start, "get", all, "get", last)...), model, 4000, history.Unknown)
 		if correct := last == all; (r.Verdict == checker.Holds) != correct || r.Evidence.Suspect == correct {
 			t.Errorf("with the last read %q: %s", last, r.Detail)
+		}
+	}
+}
+
+// Each write of this store raises the revision that a read returns, so the writes that nobody reads matter.
+func TestUnreadWritesOfAStoreWithRevisionsGetNoWarning(t *testing.T) {
+	type stored struct{ value, revision int }
+	model := porcupine.Model{
+		Init: func() any { return stored{} },
+		Step: func(state, in, out any) (bool, any) {
+			if write, ok := in.(give); ok {
+				return true, stored{write.Value, state.(stored).revision + 1}
+			}
+			return out == state, state
+		},
+	}
+	var pairs []any
+	for i := range 24 {
+		pairs = append(pairs, give{100 + i}, history.Unknown)
+	}
+	pairs = append(pairs, "get", stored{123, 3})
+	for _, last := range []stored{{123, 3}, {100, 14}} {
+		r := mustCheck(t, inTurn(append(pairs, "get", last)...), model, 32_000, history.Unknown)
+		if r.Verdict == checker.Violated || r.Evidence.Warning != "" {
+			t.Errorf("with the last read %v: got %s, and the warning %q", last, r.Detail, r.Evidence.Warning)
 		}
 	}
 }

@@ -35,9 +35,9 @@ type Evidence struct {
 	// These are from a checker, whatever its verdict.
 	Work    int64  `json:"-"`          // the steps of all its searches, including those for the explanation
 	Warning string `json:"-"`          // a reason to doubt the verdict, in the same words for all runs
-	Suspect bool   `json:",omitempty"` // the history is undecided, but probably wrong
+	Suspect bool   `json:",omitempty"` // it is undecided, and only values that nobody has read could explain it; this fails no test
 
-	OutOfBudget bool `json:",omitempty"` // it is undecided and not suspect, and a larger budget may decide it
+	OutOfBudget bool `json:",omitempty"` // it is undecided, and a larger budget may decide it
 
 	// Limit is the CPU time after which a guest in a busy loop was killed; 0: none was.
 	Limit time.Duration

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"distsim/checker"
+	"distsim/sim"
 	"distsim/sim/history"
 )
 
@@ -33,4 +34,24 @@ func TestOnlyAFewRunsMayBeUndecided(t *testing.T) {
 		newModule(t).fails(t, system, "EVERY=16 RAPID_SEED=1", "6 of 100 runs", "hard inconclusive", "replay:")
 		newModule(t).fails(t, system, "EVERY=1 RAPID_SEED=1", "20 of 20 runs")
 	}
+}
+
+func init() {
+	cfg, worlds := calm(), 0
+	cfg.Seeds, cfg.Repeat = 40, -1
+	cfg.Judge = func([]history.Op) ([]checker.Result, error) {
+		r := checker.Result{Property: "hard", Verdict: checker.Holds}
+		if worlds == 7 {
+			r.Verdict, r.Evidence.Suspect, r.Evidence.Warning = checker.Unknown, true, "it looks wrong"
+		}
+		return []checker.Result{r.WithRetry(func(checker.Budget) checker.Result { return r })}, nil
+	}
+	systems["suspicious"] = system{cfg: cfg, build: func(t *testing.T, w *sim.World) {
+		worlds++
+		serve(durable)(t, w)
+	}}
+}
+
+func TestSuspiciousHistoryIsOnlyAWarning(t *testing.T) {
+	newModule(t).passes(t, "suspicious", "", "1 of 40 runs exceeded a checker's budget", "in 1 run, it looks wrong")
 }
