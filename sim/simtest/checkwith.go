@@ -47,7 +47,7 @@ func inputOf[In any](inputs *rapid.Generator[In], build func(w *sim.World, in In
 		latest string
 		scale  *measured
 	)
-	in := &input{param: inputParam}
+	in := &input{param: inputParam, lacks: missingFields[In]}
 	in.ofSeed = func(plan faults.Plan) (faults.Plan, error) {
 		text, err := encode(inputs.Example(int(plan.Seed / seedsPerInput % math.MaxInt32)))
 		return withParam(plan, inputParam, text), err

@@ -7,6 +7,7 @@ import (
 	"reflect"
 	"slices"
 	"strings"
+	"time"
 
 	"distsim/faults"
 	"distsim/sim"
@@ -19,6 +20,8 @@ type input struct {
 	param string
 	// bind returns the test for a stored value.
 	bind func(c resolved, text string) (resolved, func(w *sim.World), error)
+	// lacks lists the fields that a stored value does not have.
+	lacks func(text string) []string
 	// ofSeed completes a plan that has no value, such as a numbered seed.
 	ofSeed func(faults.Plan) (faults.Plan, error)
 
@@ -62,12 +65,16 @@ func (c resolved) systemWithInput(plan faults.Plan) (*run.System, []faults.Param
 	if _, ok := plan.Param(drawsParam); ok && c.input.act != nil {
 		return c.systemWithDraws(plan)
 	}
+	warning := c.lackingFields(plan)
 	c, build, stored, err := c.bound(plan)
 	if err != nil {
 		return nil, nil, err
 	}
 	plan.Params = withoutParam(plan.Params, stored.Name)
 	s, params, err := c.system(plan, build)
+	if err == nil {
+		s.Settings.Warning = warning
+	}
 	return s, append(params, stored), err
 }
 
@@ -83,16 +90,28 @@ func withParam(plan faults.Plan, name, value string) faults.Plan {
 
 // encode is a value as a plan stores it. It refuses one that would replay as another.
 func encode[V any](value V) (string, error) {
-	var again V
+	const remedy = "export its fields, and use no interfaces, functions or omitempty"
+	refuse := func(why string) error { return fmt.Errorf("a plan cannot store a %T as JSON: %s", value, why) }
 	data, err := json.Marshal(value)
+	hasTimes := err == nil && jsonTime.MatchString(string(data))
+	if hasTimes {
+		if value, err = withPortableTimes(value); err != nil {
+			return "", refuse(err.Error())
+		}
+		data, err = json.Marshal(value)
+	}
+	var again V
 	if err == nil {
 		again, err = decode[V](string(data))
 	}
-	if err == nil && !reflect.DeepEqual(value, again) {
-		err = fmt.Errorf("%#v comes back as %#v", value, again)
-	}
 	if err != nil {
-		return "", fmt.Errorf("a plan cannot store a %T as JSON: %w; export its fields, and use no interfaces, functions or omitempty", value, err)
+		return "", refuse(fmt.Sprintf("%v; %s", err, remedy))
+	}
+	if hasTimes { // equal times can differ in their locations
+		value, again = withTimes(value, time.Time.UTC), withTimes(again, time.Time.UTC)
+	}
+	if !reflect.DeepEqual(value, again) {
+		return "", refuse(fmt.Sprintf("%#v comes back as %#v; %s", value, again, remedy))
 	}
 	return string(data), nil
 }

@@ -66,8 +66,12 @@ func (r *runner) rerun(t testing.TB, file string, whole bool) {
 	if whole {
 		job.Kind, budget = hunt.Rerun, 0
 	}
+	lacking := r.cfg.lackingFields(plan)
 	o := r.try(t, attempt{job: job, plan: plan, whole: whole,
 		tell: func(o *Outcome) string {
+			if lacking != "" && o.mistakes == nil { // only a run that was repeated to record it has its warnings there
+				o.mistakes = []run.Counted{{Text: lacking, Times: 1}}
+			}
 			doubt := ""
 			if !o.asserted {
 				doubt = r.doubt(t, file, plan, o.Findings[0].Property)
@@ -87,6 +91,9 @@ func (r *runner) rerun(t testing.TB, file string, whole bool) {
 		return
 	}
 	same, compared := o.compare(plan.Expect)
+	if lacking != "" && (!whole || !same) { // the report of a replay has its warnings
+		compared += "warning: " + lacking + "\n"
+	}
 	if whole && !same {
 		errorf(t, "simtest: %s\n%s", escape.Line(file), indented("  ", compared+o.idle()))
 		return

@@ -101,7 +101,7 @@ func (s timetable[Op]) check(clients int) error {
 }
 
 func (m StateMachine[Op]) input() *input {
-	in := &input{param: actionsParam}
+	in := &input{param: actionsParam, lacks: missingFields[timetable[Op]]}
 	in.ofSeed = in.actionsOfSeed
 	in.bind = func(c resolved, text string) (resolved, func(w *sim.World), error) {
 		s, err := decode[timetable[Op]](text)
