@@ -69,6 +69,7 @@ type outcome struct {
 	plan   faults.Plan // of a run with a violation
 	work   uint64
 	first  *run.Result // of one of the seeds that run again
+	failed *run.Result // of a failure without guests
 	replay []string
 	build  string // that ran it; "": this one
 
@@ -113,6 +114,7 @@ func (h *Hunt) sweep(ctx context.Context) (*HuntReport, error) {
 	h.forecast()
 	c.tell()
 	c.run(ctx)
+	c.confirm(ctx)
 	rep.Setback = cmp.Or(rep.Setback, c.differs)
 	c.tell()
 	if h.Save != nil {
@@ -183,6 +185,9 @@ func (c *chase) try(w *sim.World, seed uint64) (outcome, *sim.World, error) {
 		o.first, o.asked = ran.Result, plan
 	} else if ran.World != nil {
 		w = ran.World
+	}
+	if o.failure != nil && !ran.Result.Guests.Any() {
+		o.failed, w = ran.Result, nil // its world is compared later too
 	}
 	if err == nil && o.failure != nil {
 		err = h.addFurther(o.failure, ran.Result.Further)

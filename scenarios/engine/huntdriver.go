@@ -32,6 +32,8 @@ type chase struct {
 	// It is nil if there is no such seed, or if a failure has ended the hunt.
 	wholeSeeds *HuntState
 
+	unconfirmed *outcome // the first new failure without guests
+
 	start  time.Time
 	before time.Duration // what the hunt had taken when it was resumed
 
@@ -155,6 +157,9 @@ func (c *chase) enter(_ uint64, o outcome) (more bool) {
 	case o.partial && c.wholeSeeds == nil:
 		state := c.encodeState(false)
 		c.wholeSeeds = &state
+	}
+	if c.unconfirmed == nil && o.failed != nil && c.isNew(o) {
+		c.unconfirmed = new(o)
 	}
 	c.rep.enter(o)
 	r := hunt.Result{Size: hunt.Size{Seed: o.seed}}

@@ -54,3 +54,20 @@ func TestHuntEndsAfterAFewHangs(t *testing.T) {
 		t.Errorf("after %d runs: %+v, want %d hangs", rep.Ran, rep.Failures, hunt.MostHangs)
 	}
 }
+
+func TestHuntNoticesAFailureThatRepeatsOnlyOften(t *testing.T) {
+	for _, odd := range []int{30, -1} {
+		runs := 0
+		s := spoiled(func(p *sim.Proc) {
+			if runs++; runs == odd {
+				p.Sleep(time.Millisecond)
+			}
+			panic("broken")
+		})
+		rep := huntSeeds(t, Hunt{Scenario: s, From: 1, To: 1})
+		want := map[int]string{30: "deterministic", -1: "panic"}[odd]
+		if len(rep.Failures) != 1 || rep.Failures[0].Property != want || rep.Causes[0].Property != want {
+			t.Errorf("got %+v, want one violation of %s", rep.Failures, want)
+		}
+	}
+}

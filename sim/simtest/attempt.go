@@ -125,15 +125,16 @@ var errSkipped = errors.New("the test has skipped a run that it made before")
 // report fails the test with a failed run.
 func (r *runner) report(t testing.TB, o *Outcome, a attempt) {
 	t.Helper()
+	var text string
+	interrupts.hold()
+	defer interrupts.release(func() { sayLast(t, text) })
+	r.confirm(t, o, a)
 	if !o.asserted {
 		o.again = r.repeater(t)
 	}
 	if a.tell == nil {
 		a.tell = func(o *Outcome) string { return r.withSmall(t, o, "") }
 	}
-	var text string
-	interrupts.hold()
-	defer interrupts.release(func() { sayLast(t, text) })
 	told := a.tell(o) // which may find out why it failed
 	r.reported(o)
 	text = o.report(a.whole) + told + r.knownNote(o)

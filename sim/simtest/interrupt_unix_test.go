@@ -16,7 +16,7 @@ import (
 	"distsim/sim"
 )
 
-// interrupting is a build function that presses Ctrl-C at some call, which must be during shrinking.
+// interrupting is a build function that presses Ctrl-C at some call, which must be after the failure.
 func interrupting(at int) func(*testing.T, *sim.World) {
 	builds := 0
 	return func(t *testing.T, w *sim.World) {
@@ -30,12 +30,16 @@ func interrupting(at int) func(*testing.T, *sim.World) {
 	}
 }
 
+// A failure runs 64 more times before it is shrunk.
+const duringReruns, duringShrinking = 60, 64 + 60
+
 func init() {
-	systems["interrupted"] = system{cfg: bolt(), build: interrupting(60)}
+	systems["interrupted early"] = system{cfg: bolt(), build: interrupting(duringReruns)}
+	systems["interrupted"] = system{cfg: bolt(), build: interrupting(duringShrinking)}
 	properties["interrupted with a handler"] = func(t *testing.T) {
 		own := make(chan os.Signal, 4)
 		signal.Notify(own, os.Interrupt)
-		Run(t, bolt(), interrupting(60))
+		Run(t, bolt(), interrupting(duringShrinking))
 		<-own
 		<-own
 		t.Logf("the handler has got %d interrupts", 2+len(own))
@@ -47,7 +51,7 @@ func init() {
 }
 
 func TestCtrlCKeepsTheViolationAndTheBestPlan(t *testing.T) {
-	for system, suffix := range map[string]string{"interrupted": "-small.yaml", "interrupted with inputs": ".yaml"} {
+	for system, suffix := range map[string]string{"interrupted": "-small.yaml", "interrupted early": ".yaml", "interrupted with inputs": ".yaml"} {
 		m := newModule(t)
 		m.flags = []string{"-test.v=false"}
 		output := m.fails(t, system, "", " violates linearizable; shrinking store/testdata/sim/TestInChild/seed-",

@@ -11,6 +11,7 @@ import (
 	"distsim/internal/advice"
 	"distsim/internal/failure/cause"
 	"distsim/internal/guests"
+	"distsim/internal/hunt"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/run"
@@ -32,6 +33,8 @@ type Outcome struct {
 	record  *run.Result    // of a failed run: the same with its records
 	again   repeater       // repeats it for the HTML report; nil: that would repeat the test's own errors
 	stories []*story.Story // and told
+
+	rerun func(run.Options) (*run.Result, error) // runs its plan again; nil: it is not the result of a trial
 
 	mistakes []run.Counted    // in the nodes, which may account for the failure
 	modified string           // what a rerun with FreezeCheck found
@@ -186,7 +189,7 @@ func (o *Outcome) takeStacks(recorded *run.Result) {
 
 // unsteady says that the plan did not repeat its own run.
 func (o *Outcome) unsteady(how string) *Outcome {
-	suspects := "map iteration order, goroutines, the wall clock, global randomness and state shared between runs"
+	suspects := hunt.UsualSuspects
 	if o.Result.Guests.Any() {
 		suspects = "a guest that acts on a memory address, and for arguments, variables or files that change between runs"
 	}
