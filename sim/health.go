@@ -105,6 +105,10 @@ func (w *World) noteMissed(a, b NodeID, t Time) {
 	}
 }
 
+func (s internals) LastMissed(id uint32) int64 {
+	return int64(s.w.health.nodes[s.w.machine(NodeID(id)).index].missed)
+}
+
 // noteChosen notes a chosenFault.
 func (w *World) noteChosen(from, to NodeID, until Time) {
 	if !w.startup.Rules.Has(semantics.OverriddenHealth) {

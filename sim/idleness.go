@@ -1,6 +1,11 @@
 package sim
 
-import "slices"
+import (
+	"slices"
+	"time"
+
+	"distsim/internal/kernel/startup"
+)
 
 // CheckedWhen declares when an invariant has something to judge. The invariant is checked as before. But a test lists it
 // as checked only if the condition was true after some event of some run, and otherwise under "not tested".
@@ -64,5 +69,18 @@ func (i *idleness) settle(w *World, name string, waits bool) {
 	} else if i.ended {
 		*i = idleness{}
 		i.begin(w, name)
+	}
+}
+
+// awaitAtEnd has the runner go on at the end of a run, for as long as a look says that an invariant is waiting.
+func (w *World) awaitAtEnd(bound Time, look func() (waits bool)) {
+	w.startup.Waits = append(w.startup.Waits, startup.Wait{Bound: time.Duration(bound), Look: look})
+}
+
+// violateIf enters the violation of an invariant, unless it is nil.
+func (w *World) violateIf(property string, v *Violation) {
+	if v != nil {
+		v.Property = property
+		w.violate(*v)
 	}
 }

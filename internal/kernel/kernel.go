@@ -50,6 +50,9 @@ type World[Node any] interface {
 	// ShowHistory has sim.World.History return another history, until it is called with nil. The run must be over.
 	ShowHistory(func() []history.Op)
 
+	// LastMissed is when a message from or to a node was last lost, or due after a delay. It is a sim.Time.
+	LastMissed(id uint32) int64
+
 	// SyncDisks makes durable what the servers have written.
 	SyncDisks()
 

@@ -2,6 +2,7 @@
 //
 //	mirror.go   a server as the invariants want it
 //	voters.go   voters that change
+//	service.go  what a healthy group must do
 //	sampled.go  servers that show only some of their states, as guests do
 //	fields.go   the names and values of such a state
 //	votes.go    whether such a state still has its vote
@@ -21,6 +22,8 @@ import (
 type Group struct {
 	voters   []sim.NodeID
 	previous map[logEntry]uint64 // the term of the entry before each one that was in any log
+	elected  int                 // how many terms have had a leader, later than all before
+	latest   uint64              // the last of those
 	ledZero  bool                // term 0 has had a leader
 
 	changing bool                        // the states show the voters
@@ -77,6 +80,10 @@ type Mirror struct {
 // Show takes the server's next state. It returns false if a new entry has the term 0, and that has had no leader.
 func (m *Mirror) Show(s State) (valid bool) {
 	m.group.ledZero = m.group.ledZero || s.Leader && s.Term == 0
+	if s.Leader && s.Term > m.group.latest {
+		m.group.elected++
+		m.group.latest = s.Term
+	}
 	if m.group.changing {
 		m.followVoters(s)
 	}

@@ -62,6 +62,19 @@ func Observe(w *sim.World, voters []sim.NodeID, fields Fields) *Sampled {
 	return g
 }
 
+// Service returns the invariants of normal service, as far as the fields allow.
+func (g *Sampled) Service(timeout time.Duration) []sim.Invariant {
+	rules := []sim.Invariant{g.KeepsLeader(g.voters, timeout)}
+	if !g.fields.has("commit") {
+		return rules
+	}
+	return append(rules, FollowersCommit(timeout, func(_ *sim.World, id sim.NodeID) (sim.Replica, bool) {
+		s := g.servers.Of(id).latest
+		replica := sim.Replica{Position: max(s.commit, s.snapshot.index), Term: s.term, Leads: s.role == role.Leader, Needs: g.voters}
+		return replica, s.term > 0
+	}))
+}
+
 func (g *Sampled) cannotCheck(lines ...string) {
 	state := g.world.Internals().State()
 	state.Unchecked = append(state.Unchecked, lines...)

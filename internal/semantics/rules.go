@@ -570,3 +570,21 @@ const (
 	//  - since: follow their distributions, and the schedule [adds no luck](debugging.md#what-a-shrunk-plan-keeps)
 	PlausibleSchedules Rule = 6
 )
+
+// Time and normal service, since version 7.
+const (
+	// AwaitedBounds: an invariant with a time bound that is still waiting when a run would end
+	//  - before: holds
+	//  - since: [is awaited](sim.md#invariants-with-a-time-bound) until it is decided
+	AwaitedBounds Rule = 7
+
+	// AgedHandlers: the servers of a seed of `Standard`, if they are handlers
+	//  - before: start together with the clients and the faults
+	//  - since: first run alone for minutes, in some seeds
+	AgedHandlers Rule = 7
+
+	// NormalService: a Raft or a two-phase commit in `protocoltest`
+	//  - before: need only serve its clients
+	//  - since: must also [work well without faults](own-protocol.md#normal-service)
+	NormalService Rule = 7
+)

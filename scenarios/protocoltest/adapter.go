@@ -1,9 +1,12 @@
 package protocoltest
 
 import (
+	"cmp"
 	"errors"
+	"fmt"
 	"slices"
 
+	"distsim/internal/kernel/startup"
 	"distsim/internal/semantics"
 	"distsim/sim"
 	"distsim/sim/history"
@@ -21,6 +24,25 @@ func require(ok bool, remedy string) {
 }
 
 func applies(w *sim.World, rule semantics.Rule) bool { return w.Internals().State().Rules.Has(rule) }
+
+// kitOf checks the sizes that an adapter lists in a field, and describes them to simtest.
+func kitOf(field string, sizes []int, least, byDefault int) startup.Kit {
+	for _, n := range sizes {
+		require(n >= least, fmt.Sprintf("each of %s must be at least %d", field, least))
+	}
+	if len(sizes) == 0 {
+		sizes = nil
+	}
+	return startup.Kit{Field: field, Sizes: slices.Clone(sizes), Default: byDefault}
+}
+
+// sizeIn is the size of the cluster in a world. The first that is listed serves the runs that measure a test.
+func sizeIn(w *sim.World, sizes []int, byDefault int) int {
+	if len(sizes) > 0 {
+		byDefault = sizes[0]
+	}
+	return cmp.Or(w.Internals().State().Servers, byDefault)
+}
 
 // oneSeedIn chooses seeds independently of their faults. It never chooses seed 1, which measures the time scale for
 // plans of all semantics.

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"distsim/checker"
+	"distsim/internal/semantics"
 	"distsim/nodes/client"
 	"distsim/nodes/twopc"
 	"distsim/scenarios/internal/kit"
@@ -38,7 +39,12 @@ type TwoPhaseCommit struct {
 
 	// MaxStall is for how long a healthy bank may commit no transfer of its only client. 0 means 100 times Timeout.
 	MaxStall time.Duration
+
+	// Sizes, if set, takes the place of Participants: each seed chooses one.
+	Sizes []int
 }
+
+var coordinator = sim.Server(1)
 
 // TxState is what a node knows of a transaction.
 type TxState uint8
@@ -59,6 +65,7 @@ func (c TwoPhaseCommit) Config() simtest.Config {
 	c = c.complete()
 	cfg := audited(auditOf(c.readAll))
 	cfg.Judge = func(h []history.Op) ([]checker.Result, error) { return kit.JudgeAccounts(accountsIn(h), h) }
+	cfg.Kit = kitOf("TwoPhaseCommit.Sizes", c.Sizes, 2, c.Participants)
 	cfg.AtRest = c.noneInDoubt
 	cfg.Demand = []simtest.Demand{{Mark: transferCommitted}}
 	return cfg
@@ -67,6 +74,7 @@ func (c TwoPhaseCommit) Config() simtest.Config {
 // Build adds the servers, clients and invariants to a world without other servers.
 func (c TwoPhaseCommit) Build(w *sim.World) {
 	w.Internals().State().Kit = true
+	c.Participants = sizeIn(w, c.Sizes, c.Participants)
 	c = c.complete()
 	require(w.ServerCount() == 0, "call TwoPhaseCommit.Build before you add other servers")
 	w.Internals().State().Participants = c.Participants
@@ -79,12 +87,32 @@ func (c TwoPhaseCommit) Build(w *sim.World) {
 		w.AddServer(func() sim.Node { return c.Participant(openingBalances(owners, sim.Server(2+i))) })
 	}
 	w.AddInvariant(commitInvariants(w, owners, c.State)...)
-	c.addClients(w)
+	teller{TwoPhaseCommit: c}.addClients(w)
+	if applies(w, semantics.NormalService) && oneSeedIn(4, w) {
+		watchRepeats(w, c.Timeout, c.MaxStall)
+	}
+}
+
+// A teller is a client of the bank.
+type teller struct {
+	TwoPhaseCommit
+
+	// insist, if set, says whether to ask for the outcome of a transaction again when its time is up.
+	insist func(client sim.NodeID, id history.ID) (again func() bool)
 }
 
 // addClients lets the last client go on alone in some seeds. No conflict then excuses an abort.
-func (c TwoPhaseCommit) addClients(w *sim.World) {
+func (c teller) addClients(w *sim.World) {
 	stalls := watchStalls(w, c.MaxStall, "no transfer committed")
+	normal := applies(w, semantics.NormalService)
+	if normal && oneSeedIn(2, w) {
+		c.insist = func(client sim.NodeID, id history.ID) func() bool {
+			undecided := func() bool {
+				return !w.Up(coordinator) || w.Node(coordinator) == nil || c.State(w.Node(coordinator), id) < Committed
+			}
+			return stalls.ask(client, "no answer told the outcome of a decided transaction", undecided)
+		}
+	}
 	running := 0
 	for range clients {
 		w.AddClient(sim.Go(func(p *sim.Proc) {
@@ -92,7 +120,10 @@ func (c TwoPhaseCommit) addClients(w *sim.World) {
 			defer func() { running-- }() // also after a crash, or at a plan's limit of operations
 			c.workload(p)
 			if running == 1 && oneSeedIn(2, w) {
-				c.payAll(p, stalls.begin(p.ID()))
+				c.pay(p, payment, stalls.begin(p.ID()))
+			}
+			if running == 1 && normal && oneSeedIn(4, w) {
+				c.pay(p, wholeBalance, stalls.beginWith(p.ID(), "no transfer of a whole balance committed"))
 			}
 		}))
 	}
@@ -118,7 +149,7 @@ func (c TwoPhaseCommit) readAll(p *sim.Proc, w *sim.World) {
 	if w != nil {
 		c.Participants = cmp.Or(w.Internals().State().Participants, c.Participants)
 	}
-	c.do(p, p.NextOp(), twopc.Audit(c.accounts()))
+	teller{TwoPhaseCommit: c}.do(p, p.NextOp(), twopc.Audit(c.accounts()))
 }
 
 // accountsIn is the highest number of an account in a history. Later ones are untouched, so no check needs them.
@@ -144,16 +175,16 @@ func openingBalances(owners map[string]sim.NodeID, id sim.NodeID) map[string]int
 	return balances
 }
 
-func (c TwoPhaseCommit) workload(p *sim.Proc) {
-	teller := twopc.Client{Config: twopc.Config{Accounts: c.accounts()}, Audits: 2, Width: 3}
-	work := client.Workload[ops.Transaction]{Ops: 10, Think: sim.Uniform(0, c.Timeout), Draw: teller.Draw}
+func (c teller) workload(p *sim.Proc) {
+	generator := twopc.Client{Config: twopc.Config{Accounts: c.accounts()}, Audits: 2, Width: 3}
+	work := client.Workload[ops.Transaction]{Ops: 10, Think: sim.Uniform(0, c.Timeout), Draw: generator.Draw}
 	for id, tx := range work.Operations(p) {
 		c.do(p, id, tx)
 	}
 }
 
-// payAll moves 1 from the richest account to each of the others. It asks until that commits.
-func (c TwoPhaseCommit) payAll(p *sim.Proc, again func() bool) {
+// pay makes a transfer that the balances allow. It asks until that commits.
+func (c teller) pay(p *sim.Proc, transfer func(balances []int64) ops.Transaction, again func() bool) {
 	for again() {
 		p.Sleep(p.Duration("think", sim.Uniform(0, c.Timeout)))
 		balances := c.do(p, p.NextOp(), twopc.Audit(c.accounts()))
@@ -161,13 +192,24 @@ func (c TwoPhaseCommit) payAll(p *sim.Proc, again func() bool) {
 		reread := p.Elapsed() + c.MaxStall/3
 		for balances != nil && p.Elapsed() < reread && again() {
 			p.Sleep(p.Duration("think", sim.Uniform(0, c.Timeout)))
-			if c.do(p, p.NextOp(), payment(balances)) != nil {
+			if c.do(p, p.NextOp(), transfer(balances)) != nil {
 				return
 			}
 		}
 	}
 }
 
+// wholeBalance moves all that the richest account has to the next one.
+func wholeBalance(balances []int64) ops.Transaction {
+	most := slices.Max(balances)
+	richest := slices.Index(balances, most)
+	tx := twopc.Audit(len(balances))
+	tx.Legs[richest].Amount = -most
+	tx.Legs[(richest+1)%len(balances)].Amount = most
+	return tx
+}
+
+// payment moves 1 from the richest account to each of the others.
 func payment(balances []int64) ops.Transaction {
 	most := slices.Max(balances)
 	richest := slices.Index(balances, most)
@@ -181,11 +223,15 @@ func payment(balances []int64) ops.Transaction {
 
 // do records a transaction, and sends it until its outcome is known or its time is up.
 // It returns the balances if the transaction has committed.
-func (c TwoPhaseCommit) do(p *sim.Proc, id history.ID, tx ops.Transaction) []int64 {
+func (c teller) do(p *sim.Proc, id history.ID, tx ops.Transaction) []int64 {
 	op := p.Invoke(id, tx)
 	deadline := p.Elapsed() + 10*c.Timeout
-	for p.Elapsed() < deadline {
-		switch balances, outcome := c.Call(p, sim.Server(1), id, tx); outcome {
+	again := never
+	if c.insist != nil {
+		again = c.insist(p.ID(), id)
+	}
+	for p.Elapsed() < deadline || again() {
+		switch balances, outcome := c.Call(p, coordinator, id, tx); outcome {
 		case Committed:
 			require(len(balances) == len(tx.Legs), "with Committed, TwoPhaseCommit.Call must return a balance for each leg, also on a retry")
 			op.OK(ops.Settlement{Balances: balances})

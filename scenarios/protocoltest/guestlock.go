@@ -56,6 +56,7 @@ func fencingIfAny(h []history.Op) ([]checker.Result, error) {
 // Build adds the servers and clients to a world.
 func (l GuestLock) Build(w *sim.World) {
 	w.Internals().State().Kit = true
+	w.Internals().State().Optional = optionalOfLocks
 	s := l.settings()
 	for _, server := range l.Servers {
 		w.AddServer(server)

@@ -19,6 +19,9 @@ type Lock struct {
 
 	// MaxStall is for how long a healthy service may grant the lock to none of the clients that ask. 0 means 30 leases.
 	MaxStall time.Duration
+
+	// Sizes, if set, takes the place of Servers: each seed chooses one.
+	Sizes []int
 }
 
 // LockClient is the client side of one lock. Acquire, Renew and Release may block the client's Proc for a limited
@@ -46,6 +49,10 @@ func (l Lock) Config() simtest.Config {
 	l = l.complete()
 	cfg := audited(l.holder((*holder).audit))
 	cfg.Judge = service.Fencing
+	cfg.Kit = kitOf("Lock.Sizes", l.Sizes, 1, l.Servers)
+	if l.Servers == 1 { // such a service has no other size
+		cfg.Kit.Field = ""
+	}
 	cfg.Faults.Long = 3 * l.Lease // a lease is often no timer, so Standard cannot measure it
 	return cfg
 }
@@ -53,8 +60,9 @@ func (l Lock) Config() simtest.Config {
 // Build adds the servers, clients and invariants to a world.
 func (l Lock) Build(w *sim.World) {
 	w.Internals().State().Kit = true
+	w.Internals().State().Optional = optionalOfLocks
 	l = l.complete()
-	for range l.Servers {
+	for range sizeIn(w, l.Sizes, l.Servers) {
 		w.AddServer(l.Server)
 	}
 	for _, rule := range invariant.All(invariant.System{}) {
@@ -68,6 +76,9 @@ func (l Lock) Build(w *sim.World) {
 		w.AddClient(l.holder(func(h *holder) { h.compete(&token, stalls) }))
 	}
 }
+
+// optionalOfLocks names the renewals, which the history has as tries.
+var optionalOfLocks = map[string]string{"try": "renew"}
 
 // oneHolder gives the invariant the name that package service has for the property.
 type oneHolder struct{ sim.Invariant }

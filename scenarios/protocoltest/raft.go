@@ -45,6 +45,10 @@ type Raft struct {
 
 	// TransferLeadership asks one server to make target the leader. It waits and returns like ChangeVoter.
 	TransferLeadership func(p *sim.Proc, to, target sim.NodeID) (ok bool)
+
+	// Sizes, if set, takes the place of Servers: each seed chooses one. List 3, 4 and 5: with three servers one reply
+	// makes a majority, and only an even number shows that half of the servers are none.
+	Sizes []int
 }
 
 // RaftState is the state in a server's memory. Indexes count from 1, and terms from 0 or 1.
@@ -67,24 +71,28 @@ type RaftState struct {
 // Config returns Standard, and checks that the history is linearizable and that a majority makes progress.
 // If the voters change, all servers stay healthy for that check.
 func (r Raft) Config() simtest.Config {
-	cfg := r.store().config()
+	store, least := r.store(), 2
+	cfg := store.config()
 	if r.changesVoters() {
+		least = leastVoters + 1
 		cfg.Demand = append(cfg.Demand, simtest.Demand{Mark: votersChanged})
 	}
 	if r.TransferLeadership != nil {
 		cfg.Demand = append(cfg.Demand, simtest.Demand{Mark: leadershipTransferred})
 	}
+	cfg.Kit = kitOf("Raft.Sizes", r.Sizes, least, store.Servers)
 	return cfg
 }
 
 // Build adds the servers, clients and invariants to a world without other servers.
 func (r Raft) Build(w *sim.World) {
 	w.Internals().State().Kit = true
+	r.Servers = sizeIn(w, r.Sizes, r.Servers)
 	store := r.store()
 	r.Servers = store.Servers
 	store.addServers(w)
 	group := &raftGroup{raft: r}
-	w.AddInvariant(group.invariants(w.Servers())...)
+	w.AddInvariant(group.invariants(w)...)
 	if r.ReadsLocally != nil {
 		w.AddInvariant(r.leaseIsExclusive())
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"distsim/internal/raftmirror"
+	"distsim/internal/semantics"
 	"distsim/nodes/raft/invariant"
 	"distsim/sim"
 	"distsim/sim/history/ops"
@@ -21,8 +22,8 @@ type raftGroup struct {
 	voters []sim.NodeID // sorted
 }
 
-func (g *raftGroup) invariants(servers []sim.NodeID) []sim.Invariant {
-	mirrors := raftmirror.NewGroup(servers)
+func (g *raftGroup) invariants(w *sim.World) []sim.Invariant {
+	mirrors := raftmirror.NewGroup(w.Servers())
 	if g.raft.changesVoters() {
 		mirrors = raftmirror.NewChangingGroup(g.raft.VotersAt != nil)
 	}
@@ -35,7 +36,29 @@ func (g *raftGroup) invariants(servers []sim.NodeID) []sim.Invariant {
 		op, ok := input.(ops.Op)
 		return ok && op.Kind != ops.Get
 	}
-	return append(rules, stateShown(writes, g.missing))
+	rules = append(rules, stateShown(writes, g.missing))
+	if !applies(w, semantics.NormalService) {
+		return rules
+	}
+	if !g.raft.changesVoters() { // a server that was removed may disturb the leader
+		rules = append(rules, mirrors.KeepsLeader(w.Servers(), g.raft.Timeout))
+	}
+	return append(rules, raftmirror.FollowersCommit(g.raft.Timeout, g.replicaAmong(w.Servers())))
+}
+
+// replicaAmong reads the commit index of a server.
+func (g *raftGroup) replicaAmong(servers []sim.NodeID) func(*sim.World, sim.NodeID) (sim.Replica, bool) {
+	return func(w *sim.World, id sim.NodeID) (sim.Replica, bool) {
+		if !slices.Contains(servers, id) || w.Node(id) == nil {
+			return sim.Replica{}, false
+		}
+		s := g.raft.State(w.Node(id))
+		r := sim.Replica{Position: max(s.CommitIndex, s.SnapshotIndex), Term: s.Term, Leads: s.Leader, Needs: servers}
+		if g.raft.changesVoters() {
+			r.Followers = append([]sim.NodeID{}, s.Voters...)
+		}
+		return r, true
+	}
 }
 
 func (g *raftGroup) missing() string {

@@ -25,12 +25,16 @@ type Set struct {
 	// Call sends an ops.Insert, ops.Remove or ops.Members to one server, and waits for a limited time. It returns false
 	// if the outcome is unknown, and is not retried. Only the value of an ops.Members is used.
 	Call func(p *sim.Proc, to sim.NodeID, id history.ID, op ops.CRDT) (value ops.CRDTValue, ok bool)
+
+	// Sizes, if set, takes the place of Servers: each seed chooses one.
+	Sizes []int
 }
 
 // Config returns Standard with an audit that reads every server, and [replicated.AddWins] or [replicated.RemoveWins].
 func (s Set) Config() simtest.Config {
 	s = s.complete()
 	cfg := simtest.Standard()
+	cfg.Kit = kitOf("Set.Sizes", s.Sizes, 2, s.Servers)
 	cfg.Audit = sim.Go(s.readAll)
 	cfg.Judge = replicated.AddWins
 	if s.RemoveWins {
@@ -43,7 +47,7 @@ func (s Set) Config() simtest.Config {
 func (s Set) Build(w *sim.World) {
 	w.Internals().State().Kit = true
 	s = s.complete()
-	for i := range s.Servers {
+	for i := range sizeIn(w, s.Sizes, s.Servers) {
 		w.AddServer(s.Server)
 		w.AddClient(sim.Go(func(p *sim.Proc) { s.work(p, sim.Server(i+1)) }))
 	}

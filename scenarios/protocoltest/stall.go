@@ -43,6 +43,11 @@ func (s *stallWatch) patience() time.Duration { return 2 * s.limit }
 
 // begin starts a client's wait. The result reports whether the client must ask again.
 func (s *stallWatch) begin(client sim.NodeID) (again func() bool) {
+	return s.beginWith(client, s.symptom)
+}
+
+// beginWith is begin for a request whose stall has a symptom of its own.
+func (s *stallWatch) beginWith(client sim.NodeID, symptom string) (again func() bool) {
 	if s.limit == 0 {
 		return never
 	}
@@ -50,13 +55,19 @@ func (s *stallWatch) begin(client sim.NodeID) (again func() bool) {
 	servesAnother := func(op history.Op) bool {
 		return op.Outcome == history.OK && op.ID.Client != client.Ordinal() && sim.Time(op.ReturnedAt) > began
 	}
+	return s.ask(client, symptom, func() bool { return slices.ContainsFunc(w.PeekHistory(), servesAnother) })
+}
+
+// ask starts a wait that goes on until there is an excuse for it.
+func (s *stallWatch) ask(client sim.NodeID, symptom string, excused func() bool) (again func() bool) {
+	w, began := s.world, s.world.Now()
 	return func() bool {
-		if s.abandoned || slices.ContainsFunc(w.PeekHistory(), servesAnother) {
+		if s.abandoned || excused() {
 			return false
 		}
 		since := max(began, w.HealthySince(slices.Concat(w.Servers(), w.Clients())...))
 		if w.Now()-since >= sim.Time(s.limit) {
-			s.stall = s.violation(client, since)
+			s.stall = s.violation(client, symptom, since)
 		}
 		s.abandoned = s.stall != nil || w.Now()-began >= sim.Time(s.patience())
 		return !s.abandoned
@@ -65,13 +76,13 @@ func (s *stallWatch) begin(client sim.NodeID) (again func() bool) {
 
 func never() bool { return false }
 
-func (s *stallWatch) violation(client sim.NodeID, since sim.Time) *sim.Violation {
-	headline := s.symptom + " while all nodes were healthy"
+func (s *stallWatch) violation(client sim.NodeID, symptom string, since sim.Time) *sim.Violation {
+	headline := symptom + " while all nodes were healthy"
 	return &sim.Violation{
 		Stalled: true, Nodes: append([]sim.NodeID{client}, s.world.Servers()...), At: s.world.Now(), Seq: s.world.Trace().Len,
 		Headline: headline, Evidence: evidence.Symptomf("%s", headline),
 		Detail: fmt.Sprintf("%s for %v after %v, although all nodes were healthy and %v kept asking; the audit succeeded once the clients had ended",
-			s.symptom, s.limit, time.Duration(since).Round(time.Millisecond), client),
+			symptom, s.limit, time.Duration(since).Round(time.Millisecond), client),
 	}
 }
 

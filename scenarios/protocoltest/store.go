@@ -30,6 +30,9 @@ type Store struct {
 
 	// NoLog leaves out [sim.ReplicasAgree], for servers that do not call [sim.Env.Applied].
 	NoLog bool
+
+	// Sizes, if set, takes the place of Servers: each seed chooses one. Quorum keeps its share of the servers.
+	Sizes []int
 }
 
 // Growth is how the state of a store grows. Clients compete for the keys k1 and k2. In one seed of four they also
@@ -43,12 +46,18 @@ type Growth struct {
 const failovers = 200
 
 // Config returns Standard, and checks that the history is linearizable and that a quorum makes progress.
-func (s Store) Config() simtest.Config { return s.complete("Store").config() }
+func (s Store) Config() simtest.Config {
+	s = s.complete("Store")
+	cfg := s.config()
+	cfg.Kit = kitOf("Store.Sizes", s.Sizes, 2, s.Servers)
+	return cfg
+}
 
 // Build adds the servers, clients and invariants to a world without other servers.
 func (s Store) Build(w *sim.World) {
 	w.Internals().State().Kit = true
 	s = s.complete("Store")
+	s.Servers = sizeIn(w, s.Sizes, s.Servers)
 	s.addServers(w)
 	if !s.NoLog {
 		agreement := sim.ReplicasAgree(w.Servers()...)

@@ -139,6 +139,9 @@ func (c resolved) withBudget(m *measured, plan faults.Plan, recipe schedule.Reci
 	if plan.Start == 0 {
 		scale.Age = m.control.Cost.Age(recipe.Age)
 	}
+	if aging, applies := c.aging(m); applies && plan.Start == 0 && rules.Has(semantics.AgedHandlers) {
+		scale.Age = aging.Age(plan.Seed)
+	}
 	if rules.Has(semantics.SharedBoots) && !c.listsFaults {
 		scale.BootSeed, scale.WarmUp = m.control.Sharing(recipe)
 	}
@@ -146,6 +149,13 @@ func (c resolved) withBudget(m *measured, plan faults.Plan, recipe schedule.Reci
 		return id.IsServer() || slices.ContainsFunc(c.Faults.ClientKinds, func(k faults.Kind) bool { return k != "pause" })
 	})
 	return scale
+}
+
+// aging is that of a test of handlers. It does not apply if the test sets the length of its fault phase or has a setup,
+// since it may then count on the time at which the clients begin.
+func (c resolved) aging(m *measured) (_ schedule.Aging, applies bool) {
+	applies = c.VarySeeds && m.scale.Quiet == 0 && m.control.Servers > 0 && c.Chaos == 0 && c.Setup == nil && !c.listsFaults
+	return schedule.Aging{Timeout: m.scale.Timeout, PerMinute: m.idle.PerMinute(), Events: m.control.Events}, applies
 }
 
 // warnOfControl says at once what is wrong with the run of guests that had no faults, as the seeds take long.

@@ -34,6 +34,7 @@ type measured struct {
 	calibrated sync.Once
 	essential  []string // see rounds.Options
 
+	bySize sync.Map // int → *measured, for the sizes of a kit after the first
 	byDate sync.Map // time.Time → *measured, for plans with another date than the test's
 }
 

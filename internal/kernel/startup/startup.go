@@ -50,11 +50,20 @@ type State struct {
 	// Kit says that the clients are those of package protocoltest, handlers or guests.
 	Kit bool
 
+	// Optional names the operations of those clients that a service need not offer, by their kind in the history.
+	Optional map[string]string
+
 	// Restarts are the records at which servers were restarted.
 	Restarts []uint64
 
 	// Idle names the invariants that have had nothing to judge so far.
 	Idle []string
+
+	// Waits are those of the invariants with a time bound.
+	Waits []Wait
+
+	// Servers is the size of a kit's cluster in this run; 0: the first that it lists, or its default.
+	Servers int
 
 	// Unchecked lists the properties that the world cannot check and the settings that cannot apply, each with its reason.
 	Unchecked []string
@@ -95,6 +104,21 @@ type State struct {
 	// Schedule schedules the faults that were installed while Holding was set. It moves them by a delay, and
 	// none begins before now.
 	Schedule func(delay time.Duration)
+}
+
+// A Wait lets a run go on while an invariant may still be violated by what does not happen.
+type Wait struct {
+	Bound time.Duration
+
+	// Look checks the invariant now, and reports a violation to the world. It returns whether the invariant is still waiting.
+	Look func() (waits bool)
+}
+
+// A Kit is what package protocoltest tells package simtest about a test.
+type Kit struct {
+	Field   string // that lists the sizes, such as Raft.Sizes; "": the size does not matter
+	Sizes   []int  // the numbers of servers that the seeds choose from; may be nil
+	Default int    // that of a plan which names none
 }
 
 // A Stop is how Docker stops a container: it sends a signal, and kills the process only when the grace period is over.

@@ -1,6 +1,9 @@
 package schedule
 
-import "math/bits"
+import (
+	"math/bits"
+	"time"
+)
 
 // A Planner generates the faults of a seed of handlers. Package faults plays it.
 type Planner string
@@ -124,4 +127,47 @@ func (h Handlers) Row(seed uint64) Row {
 		row.Schedules = ""
 	}
 	return row
+}
+
+// An Aging says which seeds of handlers let the servers run alone before the clients and faults begin. Some bugs need
+// minutes of uptime, and others a cluster without work.
+type Aging struct {
+	Timeout   time.Duration // of the protocol
+	PerMinute int           // events of the idle servers
+	Events    int           // of a run without faults
+}
+
+// agedEvery are the possible distances between aged seeds. They are prime, so that those seeds take all other turns.
+var agedEvery = []uint64{29, 59, 127, 251, 509, 1021}
+
+const (
+	agedShare    = 25  // the aged seeds get about one in so many events
+	agedTimeouts = 50  // that an age lasts at least
+	freeEvents   = 300 // that cost about as much as starting a seed
+)
+
+// every is the distance between aged seeds; 0 if idle time is too expensive.
+func (a Aging) every() uint64 {
+	const usualMinutes = 2
+	minutes := max(usualMinutes, uint64(agedTimeouts*a.Timeout/time.Minute))
+	cost, ordinary := minutes*uint64(a.PerMinute), 2*uint64(a.Events)+freeEvents
+	for _, n := range agedEvery {
+		if cost*agedShare <= n*ordinary {
+			return n
+		}
+	}
+	return 0
+}
+
+// IsAffordable reports whether any seed has an age.
+func (a Aging) IsAffordable() bool { return a.every() > 0 }
+
+// Age is that of a seed; 0 if it has none.
+func (a Aging) Age(seed uint64) time.Duration {
+	n := a.every()
+	if n == 0 || seed%n != n/2 {
+		return 0
+	}
+	turns := []time.Duration{oneMinute, twoMinutes, oneMinute, oneMinute, fiveMinutes, oneMinute}
+	return max(turns[seed/n%uint64(len(turns))], agedTimeouts*a.Timeout)
 }

@@ -27,7 +27,7 @@ type Scale struct {
 
 	SyncTime time.Duration // of every sync, in a seed with fast disks; 0: it follows from Latency
 
-	hold.Settings // only seeds with guests have any; LateWork is a part of Chaos
+	hold.Settings // handlers have only Age; LateWork is a part of Chaos
 
 	Awaited Awaited // only for test commands; nil: a run finds them itself
 }
@@ -231,6 +231,9 @@ func Measure(test Test, idle *Idle) (_ Scale, control Control) {
 		control.Servers = len(r.Servers)
 		control.PeersTalk = len(types) > 0
 		control.Events = messageCount(r.Events).rounded()
+		if !idle.Known {
+			idle.perMinute = perMinute(r.Events, time.Duration(r.End))
+		}
 		idle.Known = idle.Known || r.Verdict().Broken() // if that was after the clients, only a seed that goes on shows it
 	}
 	s.Chaos = s.faultPhase(busy)
