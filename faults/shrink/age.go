@@ -12,16 +12,31 @@ import (
 // younger shortens the time for which the servers run before the clients and faults begin: to none, or else to the least that a seed has.
 func (s *searcher) younger() {
 	const slack = 1 // idle time may have no records
-	text, _ := s.best.Plan.Param(startup.AgeParam)
-	age, err := time.ParseDuration(text)
-	if err != nil || sim.Time(age) > s.best.Plan.Start {
-		return
-	}
+	age := ageOf(s.best.Plan)
 	for _, shorter := range []time.Duration{0, startup.LeastAge} {
 		if shorter < age && s.try(withAge(s.best.Plan, age, shorter), slack) {
 			return
 		}
 	}
+}
+
+// ageOf is 0 for a plan whose start does not include an age.
+func ageOf(p faults.Plan) time.Duration {
+	text, _ := p.Param(startup.AgeParam)
+	age, err := time.ParseDuration(text)
+	if err != nil || sim.Time(age) > p.Start {
+		return 0
+	}
+	return age
+}
+
+// WithoutAge returns a plan whose clients and faults begin without idle time before them. It is not part of the API.
+func WithoutAge(p faults.Plan) (faults.Plan, startup.Aged) {
+	age := ageOf(p)
+	if age <= 0 {
+		return p, false
+	}
+	return withAge(p.Clone(), age, 0), true
 }
 
 // withAge changes the age of a plan, and moves its start and all its instants to match.

@@ -53,8 +53,8 @@ func (k *keepsLeader) Check(w *sim.World, id sim.NodeID) *sim.Violation {
 	const headline = "livelock: a healthy cluster elects one leader after another"
 	return &sim.Violation{
 		Stalled: true, Nodes: []sim.NodeID{id}, Headline: headline, Evidence: evidence.Symptomf(headline),
-		Detail: fmt.Sprintf("livelock: %d leaders in a row were deposed within %v in all, although no fault was in force and no message was lost; "+
-			"check that a new leader sends heartbeats, and that they postpone elections", k.streak, time.Duration(w.Now()-k.streakedFrom).Round(time.Millisecond)),
+		Detail: fmt.Sprintf("livelock: %d leaders in a row were deposed in %v, without a fault or a lost message; "+
+			"a new leader must send heartbeats, and they must postpone elections", k.streak, time.Duration(w.Now()-k.streakedFrom).Round(time.Millisecond)),
 	}
 }
 

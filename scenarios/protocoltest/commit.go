@@ -110,7 +110,7 @@ func (c teller) addClients(w *sim.World) {
 			undecided := func() bool {
 				return !w.Up(coordinator) || w.Node(coordinator) == nil || c.State(w.Node(coordinator), id) < Committed
 			}
-			return stalls.ask(client, "no answer told the outcome of a decided transaction", undecided)
+			return stalls.ask(client, "a decision was withheld", undecided)
 		}
 	}
 	running := 0
@@ -123,7 +123,7 @@ func (c teller) addClients(w *sim.World) {
 				c.pay(p, payment, stalls.begin(p.ID()))
 			}
 			if running == 1 && normal && oneSeedIn(4, w) {
-				c.pay(p, wholeBalance, stalls.beginWith(p.ID(), "no transfer of a whole balance committed"))
+				c.pay(p, wholeBalance, stalls.beginWith(p.ID(), "no account was emptied"))
 			}
 		}))
 	}

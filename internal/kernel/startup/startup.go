@@ -12,6 +12,9 @@ import (
 // LeastAge is the shortest that a seed has. It outlasts a timer of a minute.
 const LeastAge = 65 * time.Second
 
+// Aged says whether a plan has an age.
+type Aged bool
+
 // A State is how far a world has started.
 type State struct {
 	Settings

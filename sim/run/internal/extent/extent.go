@@ -32,8 +32,8 @@ func IsStep(c *sim.Core) bool {
 func Span(r *run.Result, f *run.Finding) (first, last uint64) {
 	records := r.Trace.Records()
 	first, last = faultPhase(records)
-	if f.Verdict == checker.Stalled {
-		return first, min(last, cmp.Or(f.Seq, last))
+	if end := cmp.Or(f.Seq, last); f.Verdict == checker.Stalled && end >= first {
+		return first, min(last, end)
 	}
 	last = f.Seq
 	for _, op := range f.Ops {
