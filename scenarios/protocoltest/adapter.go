@@ -25,23 +25,37 @@ func require(ok bool, remedy string) {
 
 func applies(w *sim.World, rule semantics.Rule) bool { return w.Internals().State().Rules.Has(rule) }
 
-// kitOf checks the sizes that an adapter lists in a field, and describes them to simtest.
-func kitOf(field string, sizes []int, least, byDefault int) startup.Kit {
-	for _, n := range sizes {
-		require(n >= least, fmt.Sprintf("each of %s must be at least %d", field, least))
-	}
-	if len(sizes) == 0 {
-		sizes = nil
-	}
-	return startup.Kit{Field: field, Sizes: slices.Clone(sizes), Default: byDefault}
+// A sizing is what an adapter says about the size of its cluster.
+type sizing struct {
+	adapter, field string // such as Raft and Servers
+	fixed          int    // that field, which overrides the list; 0: it is not set
+	listed         []int
 }
 
-// sizeIn is the size of the cluster in a world. The first that is listed serves the runs that measure a test.
-func sizeIn(w *sim.World, sizes []int, byDefault int) int {
-	if len(sizes) > 0 {
-		byDefault = sizes[0]
+// kit checks the listed sizes, and describes them to simtest.
+func (s sizing) kit(least, byDefault int) startup.Kit {
+	for _, n := range s.listed {
+		require(n >= least, fmt.Sprintf("each of %s.Sizes must be at least %d", s.adapter, least))
 	}
-	return cmp.Or(w.Internals().State().Servers, byDefault)
+	kit := startup.Kit{Default: cmp.Or(s.fixed, byDefault), Fixed: s.fixed != 0}
+	switch {
+	case len(s.listed) == 0:
+		kit.NotTested = fmt.Sprintf("other values of %s.%s than %d; list some in %[1]s.Sizes", s.adapter, s.field, kit.Default)
+	case kit.Fixed:
+		kit.NotTested = fmt.Sprintf("%s.Sizes, since %[1]s.%s is set too", s.adapter, s.field)
+	default:
+		kit.Sizes = slices.Clone(s.listed)
+	}
+	return kit
+}
+
+// in is the size in a world; 0 stands for the default. The first that is listed serves the runs that measure a test.
+func (s sizing) in(w *sim.World) int {
+	size := cmp.Or(s.fixed, w.Internals().State().Servers)
+	if size == 0 && len(s.listed) > 0 {
+		return s.listed[0]
+	}
+	return size
 }
 
 // oneSeedIn chooses seeds independently of their faults. It never chooses seed 1, which measures the time scale for

@@ -40,7 +40,7 @@ type TwoPhaseCommit struct {
 	// MaxStall is for how long a healthy bank may commit no transfer of its only client. 0 means 100 times Timeout.
 	MaxStall time.Duration
 
-	// Sizes, if set, takes the place of Participants: each seed chooses one.
+	// Sizes lists values of Participants, of which each seed chooses one. It has no effect if Participants is set.
 	Sizes []int
 }
 
@@ -62,10 +62,11 @@ const transferCommitted = "transfer committed"
 
 // Config returns Standard, and checks that the history is strictly serializable and that no transaction blocks for ever.
 func (c TwoPhaseCommit) Config() simtest.Config {
+	sizing := c.sizing()
 	c = c.complete()
 	cfg := audited(auditOf(c.readAll))
 	cfg.Judge = func(h []history.Op) ([]checker.Result, error) { return kit.JudgeAccounts(accountsIn(h), h) }
-	cfg.Kit = kitOf("TwoPhaseCommit.Sizes", c.Sizes, 2, c.Participants)
+	cfg.Kit = sizing.kit(2, c.Participants)
 	cfg.AtRest = c.noneInDoubt
 	cfg.Demand = []simtest.Demand{{Mark: transferCommitted}}
 	return cfg
@@ -74,7 +75,7 @@ func (c TwoPhaseCommit) Config() simtest.Config {
 // Build adds the servers, clients and invariants to a world without other servers.
 func (c TwoPhaseCommit) Build(w *sim.World) {
 	w.Internals().State().Kit = true
-	c.Participants = sizeIn(w, c.Sizes, c.Participants)
+	c.Participants = c.sizing().in(w)
 	c = c.complete()
 	require(w.ServerCount() == 0, "call TwoPhaseCommit.Build before you add other servers")
 	w.Internals().State().Participants = c.Participants
@@ -247,4 +248,8 @@ func (c teller) do(p *sim.Proc, id history.ID, tx ops.Transaction) []int64 {
 	}
 	op.Unknown("no answer in time")
 	return nil
+}
+
+func (c TwoPhaseCommit) sizing() sizing {
+	return sizing{"TwoPhaseCommit", "Participants", c.Participants, c.Sizes}
 }

@@ -79,6 +79,7 @@ func (h *coreHandler) answer(env *sim.Env, answers []raft.Entry) {
 
 func coreRaft(bug string) protocoltest.Raft {
 	r := myRaft
+	r.Servers = 3 // the core is written for that size
 	r.Server = func() sim.Node { return &coreHandler{bug: bug} }
 	r.Call = func(p *sim.Proc, to sim.NodeID, id history.ID, op ops.Op) (ops.Result, bool) {
 		e, _ := sim.Call[raft.Entry](p, to, raft.Entry{ID: id.String(), Key: op.Key, Value: op.Value}, electionTimeout)

@@ -20,7 +20,7 @@ type Lock struct {
 	// MaxStall is for how long a healthy service may grant the lock to none of the clients that ask. 0 means 30 leases.
 	MaxStall time.Duration
 
-	// Sizes, if set, takes the place of Servers: each seed chooses one.
+	// Sizes lists values of Servers, of which each seed chooses one. It has no effect if Servers is set.
 	Sizes []int
 }
 
@@ -46,12 +46,13 @@ type LockClient interface {
 // both while its clients live and afterwards.
 // Clocks are exact until you add the skew that your leases allow for.
 func (l Lock) Config() simtest.Config {
+	sizing := l.sizing()
 	l = l.complete()
 	cfg := audited(l.holder((*holder).audit))
 	cfg.Judge = service.Fencing
-	cfg.Kit = kitOf("Lock.Sizes", l.Sizes, 1, l.Servers)
-	if l.Servers == 1 { // such a service has no other size
-		cfg.Kit.Field = ""
+	cfg.Kit = sizing.kit(1, l.Servers)
+	if l.Servers == 1 && len(l.Sizes) == 0 { // such a service has no other size
+		cfg.Kit.NotTested = ""
 	}
 	cfg.Faults.Long = 3 * l.Lease // a lease is often no timer, so Standard cannot measure it
 	return cfg
@@ -61,8 +62,9 @@ func (l Lock) Config() simtest.Config {
 func (l Lock) Build(w *sim.World) {
 	w.Internals().State().Kit = true
 	w.Internals().State().Optional = optionalOfLocks
+	l.Servers = l.sizing().in(w)
 	l = l.complete()
-	for range sizeIn(w, l.Sizes, l.Servers) {
+	for range l.Servers {
 		w.AddServer(l.Server)
 	}
 	for _, rule := range invariant.All(invariant.System{}) {
@@ -107,3 +109,5 @@ func (l Lock) holder(work func(*holder)) func() sim.Node {
 		return h
 	}
 }
+
+func (l Lock) sizing() sizing { return sizing{"Lock", "Servers", l.Servers, l.Sizes} }

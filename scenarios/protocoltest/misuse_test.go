@@ -41,7 +41,7 @@ func TestMissingFieldIsNamed(t *testing.T) {
 	for _, complete := range []adapter{myRaft, myChain, mySet, myBank, myLock} {
 		all := reflect.ValueOf(complete)
 		for field, value := range all.Fields() {
-			if value.IsZero() || field.Name == "Mix" || field.Name == "Quorum" {
+			if value.IsZero() || field.Name == "Mix" || field.Name == "Quorum" || field.Name == "Sizes" {
 				continue
 			}
 			partial := reflect.New(all.Type()).Elem()

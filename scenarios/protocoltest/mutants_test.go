@@ -61,6 +61,7 @@ func TestRaftMutants(t *testing.T) {
 
 func withLocalReads() protocoltest.Raft {
 	r := myRaft
+	r.Servers = 3 // this server's lease needs only one reply
 	r.ReadsLocally = func(server sim.Node) bool { return server.(*raftServer).readsLocally() }
 	return r
 }

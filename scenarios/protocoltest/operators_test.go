@@ -12,6 +12,7 @@ import (
 
 func withSingleChanges() protocoltest.Raft {
 	r := myRaft
+	r.Sizes = nil
 	r.ChangeVoter = func(p *sim.Proc, to, server sim.NodeID, add bool) bool {
 		reply, ok := sim.Call[response](p, to, changeVoter{server, add}, electionTimeout)
 		return ok && reply.OK

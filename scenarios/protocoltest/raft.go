@@ -46,8 +46,8 @@ type Raft struct {
 	// TransferLeadership asks one server to make target the leader. It waits and returns like ChangeVoter.
 	TransferLeadership func(p *sim.Proc, to, target sim.NodeID) (ok bool)
 
-	// Sizes, if set, takes the place of Servers: each seed chooses one. List 3, 4 and 5: with three servers one reply
-	// makes a majority, and only an even number shows that half of the servers are none.
+	// Sizes lists values of Servers, of which each seed chooses one. It has no effect if Servers is set.
+	// List 3, 4 and 5. With three servers one reply makes a majority, and only an even number shows that half are none.
 	Sizes []int
 }
 
@@ -80,14 +80,14 @@ func (r Raft) Config() simtest.Config {
 	if r.TransferLeadership != nil {
 		cfg.Demand = append(cfg.Demand, simtest.Demand{Mark: leadershipTransferred})
 	}
-	cfg.Kit = kitOf("Raft.Sizes", r.Sizes, least, store.Servers)
+	cfg.Kit = r.sizing().kit(least, store.Servers)
 	return cfg
 }
 
 // Build adds the servers, clients and invariants to a world without other servers.
 func (r Raft) Build(w *sim.World) {
 	w.Internals().State().Kit = true
-	r.Servers = sizeIn(w, r.Sizes, r.Servers)
+	r.Servers = r.sizing().in(w)
 	store := r.store()
 	r.Servers = store.Servers
 	store.addServers(w)
@@ -115,3 +115,5 @@ func (r Raft) store() Store {
 	require(r.VotersAt == nil || r.changesVoters(), "Raft.VotersAt needs ChangeVoter or SetVoters")
 	return s
 }
+
+func (r Raft) sizing() sizing { return sizing{"Raft", "Servers", r.Servers, r.Sizes} }

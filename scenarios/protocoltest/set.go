@@ -26,15 +26,16 @@ type Set struct {
 	// if the outcome is unknown, and is not retried. Only the value of an ops.Members is used.
 	Call func(p *sim.Proc, to sim.NodeID, id history.ID, op ops.CRDT) (value ops.CRDTValue, ok bool)
 
-	// Sizes, if set, takes the place of Servers: each seed chooses one.
+	// Sizes lists values of Servers, of which each seed chooses one. It has no effect if Servers is set.
 	Sizes []int
 }
 
 // Config returns Standard with an audit that reads every server, and [replicated.AddWins] or [replicated.RemoveWins].
 func (s Set) Config() simtest.Config {
+	sizing := s.sizing()
 	s = s.complete()
 	cfg := simtest.Standard()
-	cfg.Kit = kitOf("Set.Sizes", s.Sizes, 2, s.Servers)
+	cfg.Kit = sizing.kit(2, s.Servers)
 	cfg.Audit = sim.Go(s.readAll)
 	cfg.Judge = replicated.AddWins
 	if s.RemoveWins {
@@ -46,8 +47,9 @@ func (s Set) Config() simtest.Config {
 // Build adds the servers, and one client for each, to a world without other servers.
 func (s Set) Build(w *sim.World) {
 	w.Internals().State().Kit = true
+	s.Servers = s.sizing().in(w)
 	s = s.complete()
-	for i := range sizeIn(w, s.Sizes, s.Servers) {
+	for i := range s.Servers {
 		w.AddServer(s.Server)
 		w.AddClient(sim.Go(func(p *sim.Proc) { s.work(p, sim.Server(i+1)) }))
 	}
@@ -110,3 +112,5 @@ func (s Set) do(p *sim.Proc, to sim.NodeID, id history.ID, kind ops.CRDTKind, it
 	}
 	return items, ok
 }
+
+func (s Set) sizing() sizing { return sizing{"Set", "Servers", s.Servers, s.Sizes} }

@@ -1,6 +1,7 @@
 package protocoltest_test
 
 import (
+	"strings"
 	"testing"
 
 	"distsim/faults"
@@ -19,7 +20,9 @@ func TestAConfigFitsEverySize(t *testing.T) {
 	for _, size := range []int{2, 5} {
 		raft, bank := myRaft, myBank
 		raft.Servers, bank.Participants = size, size
-		for _, c := range []struct{ usual, sized kit }{{myRaft, raft}, {myBank, bank}} {
+		usualRaft, usualBank := myRaft, myBank
+		usualRaft.Sizes, usualBank.Sizes = nil, nil
+		for _, c := range []struct{ usual, sized kit }{{usualRaft, raft}, {usualBank, bank}} {
 			for seed := range uint64(3) {
 				got, want := simtest.Try(c.usual.Config(), seed, c.sized.Build), simtest.Try(c.sized.Config(), seed, c.sized.Build)
 				if len(got.Findings) > 0 || got.Hash() != want.Hash() {
@@ -27,6 +30,31 @@ func TestAConfigFitsEverySize(t *testing.T) {
 				}
 			}
 		}
+	}
+}
+
+func TestSeedsChooseSizesAndPlansKeepThem(t *testing.T) {
+	cfg, seen := myRaft.Config(), map[int]faults.Plan{}
+	for seed := uint64(1); seed <= 8; seed++ {
+		o := simtest.Try(cfg, seed, myRaft.Build)
+		seen[o.World.ServerCount()] = o.Plan
+	}
+	unlisted, fixed := myRaft, myRaft
+	unlisted.Sizes, fixed.Servers = nil, 3
+	for _, size := range myRaft.Sizes {
+		o, err := simtest.Replay(unlisted.Config(), seen[size], unlisted.Build)
+		if err != nil || o.World.ServerCount() != size || len(o.Result.Liveness.Core) != size/2+1 {
+			t.Fatalf("the plan of %d servers does not replay with that size and its majority: %v", size, err)
+		}
+	}
+	if _, err := simtest.Replay(fixed.Config(), seen[5], fixed.Build); err == nil || !strings.Contains(err.Error(), "sets the size to 3") {
+		t.Errorf("a plan of five servers in a test of three: got %v, want an error", err)
+	}
+	larger := myRaft
+	larger.Sizes = []int{5}
+	o, err := simtest.Replay(larger.Config(), faults.Plan{Seed: 2, Faults: []faults.Entry{}}, larger.Build)
+	if err != nil || o.World.ServerCount() != 3 {
+		t.Errorf("a plan without a size does not get the default of 3: %v", err)
 	}
 }
 

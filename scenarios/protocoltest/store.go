@@ -31,7 +31,8 @@ type Store struct {
 	// NoLog leaves out [sim.ReplicasAgree], for servers that do not call [sim.Env.Applied].
 	NoLog bool
 
-	// Sizes, if set, takes the place of Servers: each seed chooses one. Quorum keeps its share of the servers.
+	// Sizes lists values of Servers, of which each seed chooses one. It has no effect if Servers is set.
+	// A Quorum that is set counts for three servers, and keeps that share of the others.
 	Sizes []int
 }
 
@@ -47,17 +48,18 @@ const failovers = 200
 
 // Config returns Standard, and checks that the history is linearizable and that a quorum makes progress.
 func (s Store) Config() simtest.Config {
-	s = s.complete("Store")
-	cfg := s.config()
-	cfg.Kit = kitOf("Store.Sizes", s.Sizes, 2, s.Servers)
+	complete := s.complete("Store")
+	cfg := complete.config()
+	cfg.Kit = s.sizing().kit(2, complete.Servers)
 	return cfg
 }
 
 // Build adds the servers, clients and invariants to a world without other servers.
 func (s Store) Build(w *sim.World) {
 	w.Internals().State().Kit = true
+	size := s.sizing().in(w)
 	s = s.complete("Store")
-	s.Servers = sizeIn(w, s.Sizes, s.Servers)
+	s.Servers = cmp.Or(size, s.Servers)
 	s.addServers(w)
 	if !s.NoLog {
 		agreement := sim.ReplicasAgree(w.Servers()...)
@@ -124,3 +126,5 @@ func auditFoundValue(op history.Op) bool {
 	result, _ := op.Output.(ops.Result)
 	return op.Audit && result.Found
 }
+
+func (s Store) sizing() sizing { return sizing{"Store", "Servers", s.Servers, s.Sizes} }

@@ -51,13 +51,16 @@ func (c resolved) sizeOf(plan faults.Plan) (int, error) {
 	if err != nil || size < 1 || size > mostServers {
 		return 0, fmt.Errorf("the plan's parameter %s is %q; it must be a number from 1 to %d", serversParam, text, mostServers)
 	}
+	if c.Kit.Fixed && size != c.Kit.Default {
+		return 0, fmt.Errorf("the plan's parameter %s is %d, but the adapter now sets the size to %d; list sizes in its field Sizes instead, or delete the plan", serversParam, size, c.Kit.Default)
+	}
 	return size, nil
 }
 
 // otherSizes is the line under "not tested" of a kit that runs with one size; nil for any other test.
 func (c resolved) otherSizes() []string {
-	if c.Kit.Field == "" || c.Kit.Sizes != nil || c.input != nil {
+	if c.Kit.NotTested == "" || c.input != nil { // the input may be the size
 		return nil
 	}
-	return []string{fmt.Sprintf("other sizes of the cluster than %d; list some in %s", c.Kit.Default, c.Kit.Field)}
+	return []string{c.Kit.NotTested}
 }

@@ -119,9 +119,11 @@ type Wait struct {
 
 // A Kit is what package protocoltest tells package simtest about a test.
 type Kit struct {
-	Field   string // that lists the sizes, such as Raft.Sizes; "": the size does not matter
-	Sizes   []int  // the numbers of servers that the seeds choose from; may be nil
-	Default int    // that of a plan which names none
+	Sizes   []int // the numbers of servers that the seeds choose from; may be nil
+	Default int   // that of a plan which names none
+	Fixed   bool  // the adapter sets that one, so that no other can run
+
+	NotTested string // a line on other sizes; may be ""
 }
 
 // A Stop is how Docker stops a container: it sends a signal, and kills the process only when the grace period is over.
