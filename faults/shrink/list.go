@@ -1,5 +1,12 @@
 package shrink
 
+import (
+	"slices"
+
+	"distsim/faults"
+	"distsim/sim"
+)
+
 // remove drops elements while the rest still fails: chunks of half the list,
 // then of a quarter, and so on (after Zeller and Hildebrandt, Simplifying and
 // Isolating Failure-Inducing Input, 2002), and at last single ones until none
@@ -29,4 +36,23 @@ func sweep[T any](list []T, size int, fails func([]T) bool) (rest []T, dropped b
 		to = from
 	}
 	return list, dropped
+}
+
+// only is the faults that satisfy a condition, in a new list that is never nil.
+func only(all []faults.Entry, keep func(faults.Entry) bool) []faults.Entry {
+	return slices.DeleteFunc(append([]faults.Entry{}, all...), func(e faults.Entry) bool { return !keep(e) })
+}
+
+// servers lists those that some faults name.
+func servers(all []faults.Entry) (ids []sim.NodeID) {
+	for _, e := range all {
+		faults.Rename(e.Fault, func(id sim.NodeID) sim.NodeID {
+			if id.IsServer() && !slices.Contains(ids, id) {
+				ids = append(ids, id)
+			}
+			return id
+		})
+	}
+	slices.Sort(ids)
+	return ids
 }

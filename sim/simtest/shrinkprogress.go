@@ -21,7 +21,9 @@ func newShrinkProgress(test string, faults int, now func() time.Time) *shrinkPro
 	return &shrinkProgress{test: test, faults: faults, now: now, began: began, told: began}
 }
 
-func (p *shrinkProgress) better(plan faults.Plan, _ shrink.Seen, _ int) { p.faults = len(plan.Faults) }
+func (p *shrinkProgress) better(plan faults.Plan, seen shrink.Seen, _ int) {
+	p.faults = (&shrink.Found{Plan: plan, Seen: seen}).Size().Faults
+}
 
 // line is for a search that has said nothing for a minute, or "".
 func (p *shrinkProgress) line() string {

@@ -183,11 +183,15 @@ func (r *runner) small(t testing.TB, o *Outcome, file string, budget time.Durati
 		out.params = shrunk.Changed(o.Plan, f.Search.Plan).String()
 		out.files = r.keepShrunk(t, f.Failure, file)
 	}
+	original := file
 	file = cmp.Or(out.files.plan, file)
 	if !o.Result.Guests.Any() || len(f.Small.GoGuests) > 0 {
 		out.lines = r.site.explainLines(file)
 	}
 	out.unfinished, out.resume = r.site.unfinished(&f.Unfinished, file)
+	if out.shrunk && f.Search.Another {
+		out.unfinished += fmt.Sprintf("The first failure, %s, has another anomaly and did not shrink.\nIt may be another bug, so it runs again after your fix.\n", r.site.fromRoot(original))
+	}
 	return out
 }
 
@@ -206,6 +210,7 @@ func (r *runner) steps(t testing.TB, o *Outcome, budget time.Duration, isShrunk 
 		}
 		return t.Failed() && !failedBefore || late()
 	}}
+	search.AnyAnomaly = !r.began.IsZero() && (r.hunt.Drawn || r.order.from != r.order.to) && r.mustKeep(o) == ""
 	if r.cfg.Parallel {
 		search.Width = runtime.GOMAXPROCS(0)
 	}
