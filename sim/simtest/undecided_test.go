@@ -16,14 +16,17 @@ func init() {
 	cfg.Judge = func([]history.Op) ([]checker.Result, error) {
 		every, _ := strconv.Atoi(os.Getenv("EVERY"))
 		r := checker.Result{Property: "hard", Verdict: checker.Holds}
-		runs++
 		if runs%every == 0 || runs > 100 { // the latter are reruns
 			r.Verdict, r.Detail = checker.Unknown, "out of steps"
 		}
 		return []checker.Result{r.WithRetry(func(checker.Budget) checker.Result { return r })}, nil
 	}
-	systems["hard to check"] = system{cfg: cfg, build: serve(durable)}
-	systems["hard to check under any plan"] = system{cfg: cfg, build: serve(durable), check: true}
+	build := func(t *testing.T, w *sim.World) {
+		w.At(0, func(*sim.World) { runs++ }) // a world that is only looked at does not count
+		serve(durable)(t, w)
+	}
+	systems["hard to check"] = system{cfg: cfg, build: build}
+	systems["hard to check under any plan"] = system{cfg: cfg, build: build, check: true}
 }
 
 func TestOnlyAFewRunsMayBeUndecided(t *testing.T) {

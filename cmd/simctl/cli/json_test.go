@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"distsim/internal/checking/witness"
 	"distsim/sim/run/account"
 )
 
@@ -83,10 +84,11 @@ type coverageDocument struct {
 		NoEffect int    `json:"no_effect"`
 		NoView   int    `json:"no_view"`
 	} `json:"faults"`
-	Operations   *int `json:"operations"`
-	Overlapped   *int `json:"overlapped"`
-	NeedsSuccess bool `json:"needs_success"`
-	NeverServed  int  `json:"never_served_again"`
+	Operations   *int            `json:"operations"`
+	Overlapped   *int            `json:"overlapped"`
+	NeedsSuccess bool            `json:"needs_success"`
+	NeverServed  int             `json:"never_served_again"`
+	Witnesses    *witness.Record `json:"witnesses"`
 	Outcomes     *struct {
 		OK      *int `json:"ok"`
 		Failed  *int `json:"failed"`

@@ -123,7 +123,7 @@ func (o *original) varies(op int) bool {
 
 // scaled changes the speed of time, for checkers of leases and deadlines.
 func (o *original) scaled(times, by time.Duration) []history.Op {
-	h := slices.Clone(o.ops)
+	h := append([]history.Op{}, o.ops...) // an empty one still shows whether the checker reads it
 	for i := range h {
 		h[i].InvokedAt = h[i].InvokedAt * times / by
 		h[i].ReturnedAt = h[i].ReturnedAt * times / by
