@@ -31,11 +31,11 @@ func Check(h []history.Op) ([]checker.Result, error) {
 		s.label("one-message-per-offset", s.oneMessagePerOffset(), ops.Send, ops.Poll),
 		s.label("no-duplicate-message", s.noDuplicate(), ops.Poll),
 		s.label("only-sent-messages", s.onlySent(), ops.Poll),
-		s.label("no-lost-write", s.noLostWrite(batches), ops.Poll),
+		s.skipping(s.label("no-lost-write", s.noLostWrite(batches), ops.Poll)),
 		s.label("polls-in-order", pollsInOrder(batches), ops.Poll),
 		s.label("sends-in-order", s.sendsInOrder(), ops.Send),
 		s.label("polls-start-at-offset", pollsStartAtOffset(batches), ops.Poll),
-		s.label("committed-offsets", s.committedOffsets(), ops.ListOffsets),
+		s.skipping(s.label("committed-offsets", s.committedOffsets(), ops.ListOffsets)),
 	}, nil
 }
 
@@ -54,6 +54,12 @@ func (s *store) label(property string, r checker.Result, kinds ...ops.KafkaKind)
 	r.Property, r.Checked = property, len(s.ops)
 	answered := func(o *op) bool { return o.Outcome == history.OK && slices.Contains(kinds, o.in.Kind) }
 	r.Vacuous = r.Verdict == checker.Holds && !slices.ContainsFunc(s.ops, answered)
+	return r
+}
+
+// skipping declares the witness of a property against skipped messages: polls have returned two of one log.
+func (s *store) skipping(r checker.Result) checker.Result {
+	r.Witnessed = !r.Vacuous && slices.ContainsFunc(s.keys, func(key string) bool { return len(s.logs[key].polled) > 1 })
 	return r
 }
 

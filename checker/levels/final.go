@@ -6,6 +6,7 @@ import (
 
 	"distsim/checker"
 	"distsim/sim/history"
+	"distsim/sim/history/ops"
 )
 
 // Properties of the end of a run, when all replicas had time to exchange what they know.
@@ -45,6 +46,9 @@ func Final(h []history.Op, last func(*history.Op) bool) ([]checker.Result, error
 		if r.Property == Converges { // it takes two reads of one key
 			r.Vacuous = f.gets == len(f.keys)
 		}
+		if r.Property == NoResurrection { // no falsification brings a deleted value back
+			r.Witnessed = !r.Vacuous && slices.ContainsFunc(h, isDeletion)
+		}
 		detail, named := look()
 		if detail == "" {
 			r.Verdict, r.Detail = checker.Holds, fmt.Sprintf("%d final reads of %d keys show no violation", f.gets, len(f.keys))
@@ -62,6 +66,11 @@ func Final(h []history.Op, last func(*history.Op) bool) ([]checker.Result, error
 		}
 	}
 	return results, nil
+}
+
+func isDeletion(o history.Op) bool {
+	in, _ := o.Input.(ops.Op)
+	return in.Kind == ops.Delete && o.Outcome == history.OK
 }
 
 var endAnomalies = map[string]string{

@@ -20,6 +20,12 @@ type At struct {
 // String prints insert(k1,x) at n2.
 func (a At) String() string { return a.Op.String() + " at " + a.Replica }
 
+// Shares reports whether both are about the same key, at any replicas.
+func (a At) Shares(with any) bool {
+	other, ok := with.(At)
+	return ok && a.Op.Shares(other.Op)
+}
+
 // AddWins checks a set in which a remove cancels only the inserts that it has observed. Inputs are of the type [At].
 // Each key has the results no-lost-write, no-resurrection, only-inserted-items and converges.
 //

@@ -74,7 +74,9 @@ func fencing(h []history.Op) (results []checker.Result, err error) {
 		results = append(results, wrongTokens(grants).results(tokensIncrease, len(grants))...)
 	}
 	if len(writes) > 0 {
-		results = append(results, result("no-stale-write", len(writes), staleWrite(writes, firstAttempts(h))))
+		r := result("no-stale-write", len(writes), staleWrite(writes, firstAttempts(h)))
+		r.Witnessed = !r.Vacuous // the tokens are in the requests, which no falsification changes
+		results = append(results, r)
 	}
 	return results, nil
 }

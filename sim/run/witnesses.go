@@ -35,9 +35,6 @@ func (r *Result) SeekWitnesses(known *witness.Record, asserted func() bool) {
 		judged := slices.ContainsFunc(c.results, func(x checker.Result) bool { return x.Property == p.Name })
 		switch {
 		case p.Name == guests.SharedVolumeProperty: // a limit, and no property of the service
-		case p.Verdict.Broken() && judged:
-			record.Raise(p.Name, witness.Found)
-			record.Checker = witness.Found
 		case judged || p.Verdict == checker.Unknown:
 		case p.Vacuous:
 			record.Raise(p.Name, witness.Idle)
@@ -45,6 +42,7 @@ func (r *Result) SeekWitnesses(known *witness.Record, asserted func() bool) {
 			record.Raise(p.Name, witness.Found)
 		}
 	}
+	record.NoteViolations(r.Operations, r.World.Internals().State().Restarts, c.results)
 	if c.asked && passes {
 		r.falsify(record, known, asserted)
 	}

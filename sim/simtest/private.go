@@ -224,6 +224,19 @@ func mute(t testing.TB) (asserted func() bool, unmute func(), ok bool) {
 	return asserted, unmute, true
 }
 
+// hasBusyParent reports whether a test is within a parallel subtest. Its other subtests go on, so mute leaves the parent alone.
+func hasBusyParent(t testing.TB) bool {
+	for path := ""; ; path += "parent." {
+		parallel, level := privateField[bool](t, path+"isParallel"), privateField[int](t, path+"level")
+		if parallel == nil || level == nil || *level <= 1 {
+			return false
+		}
+		if *parallel {
+			return true
+		}
+	}
+}
+
 // These return an error if an assumption does not hold.
 var (
 	rapidFits   = sync.OnceValue(checkRapid)

@@ -43,6 +43,9 @@ func alterations(v reflect.Value, depth int) (all []reflect.Value) {
 		add(func(c reflect.Value) { c.SetFloat(v.Float() + 1) })
 	case kind == reflect.String:
 		add(func(c reflect.Value) { c.SetString(v.String() + "1") })
+		for _, s := range otherNumbers(v.String()) {
+			add(func(c reflect.Value) { c.SetString(s) })
+		}
 	case kind == reflect.Struct:
 		for i := range v.NumField() {
 			for _, x := range alterations(field(shallowCopy(v), i), depth+1) {
@@ -73,6 +76,21 @@ func alterations(v reflect.Value, depth int) (all []reflect.Value) {
 		}
 	}
 	return spread(all, mostAlterations)
+}
+
+// otherNumbers changes the last number within a text, and the one before it. So a text in JSON stays readable.
+func otherNumbers(text string) (all []string) {
+	isDigit := func(i int) bool { return i < len(text) && '0' <= text[i] && text[i] <= '9' }
+	for i := len(text) - 1; i >= 0 && len(all) < 2; i-- {
+		if isDigit(i) && !isDigit(i+1) {
+			digit := text[i] - 1
+			if text[i] <= '1' {
+				digit = text[i] + 1
+			}
+			all = append(all, text[:i]+string(digit)+text[i+1:])
+		}
+	}
+	return all
 }
 
 // shallowCopy returns an addressable copy. A slice or a map gets elements of its own.

@@ -9,5 +9,6 @@
 // A witness proves that the checker can fail. A missing one proves nothing, since the falsifications are few.
 //
 // Contents: search.go which falsifications are tried · falsify.go the falsified histories · alter.go wrong answers ·
-// record.go what the runs of a test have shown · text.go the lines of a summary.
+// keys.go which requests share data · violation.go real failures · record.go what the runs of a test have shown ·
+// tested.go what a fix must keep · text.go the lines of a summary.
 package witness

@@ -61,14 +61,37 @@ func (o *original) without(in cut) (h []history.Op) {
 	return h
 }
 
-// repeated gives the operations outside a cut the answers of equal requests in it. It returns nil if that changes nothing.
-func (o *original) repeated(in cut) []history.Op {
+// answers has the first answer to each request of a cut.
+func (o *original) answers(in cut) map[string]any {
 	answers := map[string]any{}
 	for _, i := range slices.Backward(o.ok) {
 		if in(i) {
 			answers[o.calls[i]] = o.ops[i].Output
 		}
 	}
+	return answers
+}
+
+// granted is like repeated for the operations that have failed.
+func (o *original) granted(in cut) (h []history.Op) {
+	answers := o.answers(in)
+	for i, op := range o.ops {
+		if op.Outcome != history.Failed || in(i) {
+			continue
+		}
+		if answer, known := answers[op.Call()]; known {
+			if h == nil {
+				h = slices.Clone(o.ops)
+			}
+			h[i].Outcome, h[i].Output = history.OK, answer
+		}
+	}
+	return h
+}
+
+// repeated gives the operations outside a cut the answers of equal requests in it. It returns nil if that changes nothing.
+func (o *original) repeated(in cut) []history.Op {
+	answers := o.answers(in)
 	var h []history.Op
 	for _, i := range o.ok {
 		answer, known := answers[o.calls[i]]
@@ -121,6 +144,11 @@ func (o *original) varies(op int) bool {
 	})
 }
 
+// followsAnother reports whether a different request has succeeded that began before an operation.
+func (o *original) followsAnother(op int) bool {
+	return slices.ContainsFunc(o.ok, func(i int) bool { return i < op && o.calls[i] != o.calls[op] })
+}
+
 // scaled changes the speed of time, for checkers of leases and deadlines.
 func (o *original) scaled(times, by time.Duration) []history.Op {
 	h := append([]history.Op{}, o.ops...) // an empty one still shows whether the checker reads it
@@ -132,8 +160,10 @@ func (o *original) scaled(times, by time.Duration) []history.Op {
 }
 
 // racers lists the cuts of the clients that have a successful operation at the same time as another client. If only
-// one client has any, its processes stand for clients.
+// one client has any, its processes stand for clients. An audit reads the data of all clients, so its answers depend on
+// those that never meet. With one, the two operations must also be about the same data.
 func (o *original) racers() (all []cut) {
+	audited := slices.ContainsFunc(o.ok, func(i int) bool { return o.ops[i].Audit })
 	work := slices.DeleteFunc(slices.Clone(o.ok), func(i int) bool { return o.ops[i].Audit || o.ops[i].Setup })
 	actor := func(i int) int { return o.ops[i].ID.Client }
 	if !slices.ContainsFunc(work, func(i int) bool { return actor(i) != actor(work[0]) }) {
@@ -143,7 +173,7 @@ func (o *original) racers() (all []cut) {
 	for _, i := range work {
 		open = slices.DeleteFunc(open, func(k int) bool { return o.ops[k].Returned < o.ops[i].Invoked })
 		for _, k := range open {
-			if actor(k) != actor(i) {
+			if actor(k) != actor(i) && (!audited || mayShare(o.ops[k].Input, o.ops[i].Input)) {
 				actors = append(actors, actor(k), actor(i))
 			}
 		}

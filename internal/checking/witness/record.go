@@ -36,6 +36,10 @@ type Record struct {
 	Races   Status `json:"races,omitempty"`   // on a client that overlaps with another
 	Restart Status `json:"restart,omitempty"` // on operations before the restart of a server
 
+	// These stand in for Races and Restart if no answer depends on earlier operations, as with the total of a bank.
+	Overlapped bool `json:"overlapped,omitempty"` // two clients got answers at the same time
+	Resumed    bool `json:"resumed,omitempty"`    // operations succeeded both before and after a restart
+
 	Operations map[string]Tally `json:"operations,omitempty"` // by kind
 	Kindless   bool             `json:"kindless,omitempty"`   // there are too many kinds to count, so they are data
 
@@ -78,6 +82,8 @@ func (r *Record) Plus(other *Record) *Record {
 	sum.Order = max(r.Order, other.Order)
 	sum.Races = max(r.Races, other.Races)
 	sum.Restart = max(r.Restart, other.Restart)
+	sum.Overlapped = r.Overlapped || other.Overlapped
+	sum.Resumed = r.Resumed || other.Resumed
 	sum.HasJudge = r.HasJudge || other.HasJudge
 	sum.HasCheck = r.HasCheck || other.HasCheck
 	sum.Kit = r.Kit || other.Kit
@@ -143,6 +149,11 @@ func (r *Record) Is(property string, status Status) bool {
 	has, known := r.Properties[property]
 	return known && has == status
 }
+
+// A checker that does not notice the order of operations would not notice the other cuts either. So it lacks a race or
+// a restart only if the runs had none.
+func (r *Record) lacksRaces() bool   { return r.Races != Found && (r.Order == Found || !r.Overlapped) }
+func (r *Record) lacksRestart() bool { return r.Restart != Found && (r.Order == Found || !r.Resumed) }
 
 // Untested lists the properties that have no witness.
 func (r *Record) Untested() []string {

@@ -2,6 +2,7 @@ package witness
 
 import (
 	"errors"
+	"iter"
 	"maps"
 	"slices"
 	"time"
@@ -107,14 +108,15 @@ func (s *Search) search(h []history.Op) {
 	r.Order = max(r.Order, s.Known.Order, Missing)
 	r.Races = max(r.Races, s.Known.Races, Missing)
 	r.Restart = max(r.Restart, s.Known.Restart, Missing)
+	r.Overlapped, r.Resumed = r.Overlapped || s.Known.Overlapped, r.Resumed || s.Known.Resumed
 	if s.hasAll() && (s.OfFile || r.Order == Found && r.Races == Found && (r.Restart == Found || r.Restarted == 0)) {
 		return
 	}
 	s.original = originalOf(h)
 	s.seekProperties()
 	if !s.OfFile {
-		s.seek(&r.Order, s.halves())
-		s.seek(&r.Races, spread(s.racers(), mostOthers))
+		s.seek(&r.Order, s.across(s.halves()))
+		s.seekRaces()
 		s.seekRestart()
 	}
 }
@@ -134,7 +136,7 @@ func (s *Search) halves() []cut {
 }
 
 // across yields the falsified histories of some cuts. Some may be nil.
-func (s *Search) across(cuts []cut) func(func([]history.Op) bool) {
+func (s *Search) across(cuts []cut) iter.Seq[[]history.Op] {
 	return func(yield func([]history.Op) bool) {
 		for _, in := range cuts {
 			if s.divides(in) && !(yield(s.failed(in)) && yield(s.repeated(in)) && yield(s.without(in))) {
@@ -144,17 +146,31 @@ func (s *Search) across(cuts []cut) func(func([]history.Op) bool) {
 	}
 }
 
-// seek sets a status to Found if the checker sees a violation across one of some cuts.
-func (s *Search) seek(status *Status, cuts []cut) {
+// seek sets a status to Found if the checker sees a violation in one of some falsified histories.
+func (s *Search) seek(status *Status, histories iter.Seq[[]history.Op]) {
 	if *status == Found {
 		return
 	}
-	for h := range s.across(cuts) {
+	for h := range histories {
 		if slices.Contains(slices.Collect(maps.Values(s.rejections(h))), checker.Violated) {
 			*status = Found
 			return
 		}
 	}
+}
+
+// seekRaces also lets a refused request succeed, since a refusal is all that a rival may see of the holder of a lock.
+func (s *Search) seekRaces() {
+	cuts := spread(s.racers(), mostOthers)
+	s.record.Overlapped = s.record.Overlapped || len(cuts) > 0
+	s.seek(&s.record.Races, s.across(cuts))
+	s.seek(&s.record.Races, func(yield func([]history.Op) bool) {
+		for _, in := range cuts {
+			if !yield(s.granted(in)) {
+				return
+			}
+		}
+	})
 }
 
 func (s *Search) seekRestart() {
@@ -164,7 +180,8 @@ func (s *Search) seekRestart() {
 			cuts = append(cuts, in)
 		}
 	}
-	s.seek(&s.record.Restart, spread(cuts, mostOthers))
+	s.record.Resumed = s.record.Resumed || len(cuts) > 0
+	s.seek(&s.record.Restart, s.across(spread(cuts, mostOthers)))
 }
 
 func (s *Search) seekProperties() {
@@ -194,10 +211,11 @@ func (s *Search) seekProperties() {
 
 // alterAnswers tries wrong answers. A checker may reject one because that request can have only one answer, as a read
 // of a register that is never written. So it counts only if the answer varies, or is accepted without the other operations.
+// The latter needs another request before it, since a checker may take the initial state from the first answer.
 func (s *Search) alterAnswers() {
 	for _, op := range spread(s.ok, mostSingles) {
 		varies := s.varies(op)
-		if !varies && s.OfFile {
+		if !varies && (s.OfFile || !s.followsAnother(op)) {
 			continue
 		}
 		for _, answer := range altered(s.ops[op].Output) {
@@ -232,7 +250,7 @@ func (s *Search) rejections(h []history.Op) map[string]checker.Verdict {
 	rejected, spoken := map[string]checker.Verdict{}, map[string]bool{}
 	for _, r := range results {
 		spoken[r.Property] = true
-		if r.CanRetry() {
+		if r.CanRetry() && r.Steps > 0 { // a merged result can always be retried
 			r.Verdict = checker.Violated
 		}
 		if r.Verdict.Broken() && !s.declares(r.Property) {

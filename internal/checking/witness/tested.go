@@ -37,8 +37,8 @@ func Tested(all, passing *Record, property string) (list []string) {
 	add(testedCheck, all.HasCheck && property == "check")
 	add(testedListed, listed)
 	add(testedWitness, passing.hasWitness(property))
-	add(testedRaces, passing.Races == Found)
-	add(testedRestart, passing.Restart == Found)
+	add(testedRaces, all.Races == Found)
+	add(testedRestart, all.Restart == Found)
 	for _, kind := range slices.Sorted(maps.Keys(all.Operations)) {
 		add(testedOperation+kind, all.Operations[kind].OK >= oftenOK)
 	}
@@ -70,9 +70,9 @@ func (r *Record) Lost(tested []string, property string) string {
 		return "these operations no longer succeed: " + strings.Join(lost, ", ")
 	case had(testedWitness) && !r.hasWitness(property):
 		return "none of them could have violated " + property
-	case had(testedRaces) && r.Races != Found:
+	case had(testedRaces) && r.lacksRaces():
 		return "they no longer test races between clients"
-	case had(testedRestart) && r.Restart != Found:
+	case had(testedRestart) && r.lacksRestart():
 		return "they no longer test what survives a restart"
 	}
 	return ""

@@ -40,13 +40,13 @@ func (r *Record) Gaps() (lines []string) {
 	if !r.Kit || r.Excused {
 		lines = r.neverSucceeded()
 	}
-	if r.Order != Found { // the checker would not notice the other cuts either
+	if r.Checker != Found {
 		return lines
 	}
-	if r.Races == Missing && r.Runs >= manyRuns {
+	if r.Races == Missing && r.lacksRaces() && r.Runs >= manyRuns {
 		lines = append(lines, "races between clients, since no two got answers at the same time that depend on each other; let several work on the same data")
 	}
-	if r.Restart == Missing && r.Restarted >= manyRestarts {
+	if r.Restart == Missing && r.lacksRestart() && r.Restarted >= manyRestarts {
 		lines = append(lines, "what survives a restart, since no answer after one depends on an operation before it; let the clients read for longer, or add an audit")
 	}
 	return lines
