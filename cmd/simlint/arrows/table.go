@@ -150,7 +150,7 @@ func internalArrows() []Arrow {
 			"a package outside the groups is below all of them"},
 		{text, []string{"std", input},
 			"text knows no simulation"},
-		{kernel, []string{"std", kernel, guestTypes, schedule, advice, semantics},
+		{kernel, []string{"std", kernel, history, guestTypes, schedule, advice, semantics},
 			"package sim imports it"},
 		{planning, []string{"std", own + "sim", history, role, planning, guestTypes, lazyRegexp, semantics},
 			"the planners and the runner both use it"},
@@ -166,7 +166,7 @@ func internalArrows() []Arrow {
 			"every tracer imports it"},
 		{oci, []string{"std", container, rootfs, child, registry, oci, "github.com/gofrs/flock"},
 			"it knows images, and no simulation"},
-		{checking, []string{"std", own + "sim", history, input, own + "checker", text, porcupine},
+		{checking, []string{"std", own + "sim", history, input, own + "checker", checking, text, porcupine},
 			"checkers share it, and know no faults"},
 		{safety, []string{"std"},
 			"the invariants of nodes import it"},
@@ -245,7 +245,7 @@ func testdataArrows() []Arrow {
 
 func scenariosArrows() []Arrow {
 	return []Arrow{
-		{own + "scenarios/...", []string{"std", own + "sim", own + "sim/explore", own + "sim/run/...", history, own + "faults/...", own + "nodes/...", own + "checker/...", own + "scenarios/...", input},
+		{own + "scenarios/...", []string{"std", own + "sim", own + "sim/explore", own + "sim/run/...", history, own + "faults/...", own + "nodes/...", own + "checker/...", own + "scenarios/...", input, hunt},
 			"scenarios put the parts together, and leave presentation to cmd"},
 		{own + "scenarios/protocoltest", []string{"std", own + "sim", own + "sim/simtest", history, guests, raftMirror, semantics, evidence, own + "sim/guest/operations", own + "nodes/...", own + "checker/...", own + "scenarios/internal/kit"},
 			"it gives the parts of three scenarios to a user's go test"},
