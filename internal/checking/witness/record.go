@@ -36,6 +36,8 @@ type Record struct {
 	Races   Status `json:"races,omitempty"`   // on a client that overlaps with another
 	Restart Status `json:"restart,omitempty"` // on operations before the restart of a server
 
+	Dependent bool `json:"dependent,omitempty"` // some cut has shown that an answer depends on another operation
+
 	// These stand in for Races and Restart if no answer depends on earlier operations, as with the total of a bank.
 	Overlapped bool `json:"overlapped,omitempty"` // two clients got answers at the same time
 	Resumed    bool `json:"resumed,omitempty"`    // operations succeeded both before and after a restart
@@ -82,6 +84,7 @@ func (r *Record) Plus(other *Record) *Record {
 	sum.Order = max(r.Order, other.Order)
 	sum.Races = max(r.Races, other.Races)
 	sum.Restart = max(r.Restart, other.Restart)
+	sum.Dependent = r.Dependent || other.Dependent
 	sum.Overlapped = r.Overlapped || other.Overlapped
 	sum.Resumed = r.Resumed || other.Resumed
 	sum.HasJudge = r.HasJudge || other.HasJudge

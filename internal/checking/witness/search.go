@@ -185,10 +185,12 @@ func (s *Search) seekRestart() {
 }
 
 func (s *Search) seekProperties() {
+	violated := false // by some falsified history so far
 	// try reports whether the search must go on after a falsified history.
 	try := func(h []history.Op) (more bool) {
-		for name := range s.rejections(h) {
+		for name, verdict := range s.rejections(h) {
 			s.record.Raise(name, Found)
+			violated = violated || verdict == checker.Violated
 		}
 		return !s.hasAll()
 	}
@@ -200,7 +202,9 @@ func (s *Search) seekProperties() {
 		cuts = append(cuts, func(i int) bool { return i == op })
 	}
 	for h := range s.across(cuts) {
-		if !try(h) {
+		more := try(h)
+		s.record.Dependent = s.record.Dependent || violated
+		if !more {
 			return
 		}
 	}

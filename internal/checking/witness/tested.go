@@ -70,9 +70,9 @@ func (r *Record) Lost(tested []string, property string) string {
 		return "these operations no longer succeed: " + strings.Join(lost, ", ")
 	case had(testedWitness) && !r.hasWitness(property):
 		return "none of them could have violated " + property
-	case had(testedRaces) && r.lacksRaces():
+	case had(testedRaces) && (r.lacksRaces() || r.Dependent && r.Races != Found):
 		return "they no longer test races between clients"
-	case had(testedRestart) && r.lacksRestart():
+	case had(testedRestart) && (r.lacksRestart() || r.Dependent && r.Restart != Found):
 		return "they no longer test what survives a restart"
 	}
 	return ""
