@@ -64,7 +64,7 @@ func TestInChild(t *testing.T) {
 		}
 	}
 	for _, s := range invariants()[name].systems {
-		run(s.name, simtest.Config{Seeds: 2}, s.build(invariants()[name].make))
+		run(s.name, simtest.Config{Seeds: 2, Script: briefPause}, s.build(invariants()[name].make))
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"distsim/faults"
 	"distsim/sim"
 )
 
@@ -37,6 +38,9 @@ var (
 	longBound   = cluster{name: "long-bound", deaf: true, brief: true}
 	neverQuiet  = cluster{name: "never-quiet", deaf: true, everBusy: true}
 )
+
+// briefPause keeps a summary from saying that no fault was tested.
+var briefPause = []faults.Entry{{Fault: faults.Pause{Target: faults.On(sim.Server(1))}, At: sim.Time(tickEvery - time.Millisecond), For: 2 * time.Millisecond}}
 
 type (
 	tick     struct{}
