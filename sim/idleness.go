@@ -4,7 +4,7 @@ import "slices"
 
 // CheckedWhen declares when an invariant has something to judge. The invariant is checked as before. But a test lists it
 // as checked only if the condition was true after some event of some run, and otherwise under "not tested".
-// The condition is called as Invariant.Check is, until it returns true. The result is for one world.
+// The condition is called as Invariant.Check is, until it returns true.
 func CheckedWhen(inv Invariant, condition func(w *World, node NodeID) bool) Invariant {
 	return &conditional{Invariant: inv, condition: condition}
 }
@@ -12,14 +12,23 @@ func CheckedWhen(inv Invariant, condition func(w *World, node NodeID) bool) Inva
 type conditional struct {
 	Invariant
 	condition func(*World, NodeID) bool
-	idle      idleness
+	every     Time // between two calls of the condition, at least
 }
 
-func (c *conditional) look(w *World, id NodeID) {
-	c.idle.begin(w, c.Name())
-	if !c.idle.ended && c.condition(w, id) {
-		c.idle.end(w, c.Name())
-	}
+// observer evaluates the condition in one world.
+func (c *conditional) observer() Invariant {
+	var idle idleness
+	var next Time
+	return Observe(func(w *World, id NodeID) {
+		idle.begin(w, c.Name())
+		if idle.ended || w.now < next {
+			return
+		}
+		next = w.now + c.every
+		if c.condition(w, id) {
+			idle.end(w, c.Name())
+		}
+	})
 }
 
 // withConditions splits each result of CheckedWhen into its invariant and an observer, since the kernel goes by the
@@ -27,7 +36,7 @@ func (c *conditional) look(w *World, id NodeID) {
 func withConditions(all []Invariant) []Invariant {
 	for i := 0; i < len(all); i++ {
 		if c, ok := all[i].(*conditional); ok {
-			all = slices.Concat(all[:i], []Invariant{c.Invariant}, all[i+1:], []Invariant{Observe(c.look)})
+			all = slices.Concat(all[:i], []Invariant{c.Invariant}, all[i+1:], []Invariant{c.observer()})
 			i-- // it may have another condition
 		}
 	}

@@ -10,7 +10,8 @@ type inspector struct {
 
 // sortInvariants files the world's invariants under the occasions on which they are called.
 func (w *World) sortInvariants() {
-	all := withConditions(w.cfg.Invariants)
+	w.cfg.Invariants = withConditions(w.cfg.Invariants)
+	all := w.cfg.Invariants
 	w.inspectors, w.witnesses, w.agreements = inspectorsAmong(all), witnessesAmong(all), agreementsAmong(all)
 }
 

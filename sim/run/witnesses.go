@@ -43,7 +43,11 @@ func (r *Result) SeekWitnesses(known *witness.Record, asserted func() bool) {
 		}
 	}
 	record.NoteViolations(r.Operations, r.World.Internals().State().Restarts, c.results)
-	if c.asked && passes {
+	if passes {
+		record.NotePass(r.Operations, r.World.Internals().State().Restarts)
+	}
+	record.Unasked = known.Unasked
+	if c.asked && passes && known.Unasked == "" {
 		r.falsify(record, known, asserted)
 	}
 }

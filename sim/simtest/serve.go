@@ -62,7 +62,7 @@ func (r *runner) answerOnce(t testing.TB, a attempt, opt run.Options) (result *r
 		}
 		result = tr.shown()
 		if result != nil && opt.Witnesses != nil {
-			seekWitnesses(t, result, opt.Witnesses)
+			r.seekWitnesses(t, result, opt.Witnesses)
 		}
 	}
 	if test, ok := t.(*testing.T); ok {

@@ -308,7 +308,20 @@ func (r *runner) builder(t testing.TB) func(w *sim.World) {
 
 // candidate runs a plan that may fail in the same way.
 func (r *runner) candidate(t testing.TB, plan faults.Plan, opt run.Options) (*run.Result, error) {
-	return r.cfg.result(plan, r.builder(t), opt)
+	known := opt.Witnesses
+	opt.Witnesses = nil
+	result, err := r.cfg.result(plan, r.builder(t), opt)
+	if known == nil || result == nil {
+		return result, err
+	}
+	if r.parallel && mayAssert(r.cfg.Judge) { // other seeds may be running
+		known = new(*known)
+		known.Unasked = "seeds run in parallel"
+		result.SeekWitnesses(known, nil)
+	} else {
+		r.seekWitnesses(t, result, known)
+	}
+	return result, err
 }
 
 // quietly is candidate for a run that the test may end. It returns nil if there is no result.

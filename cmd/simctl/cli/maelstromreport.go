@@ -173,7 +173,7 @@ func (r *maelstromReport) noteGaps(record *witness.Record) {
 	if len(maelstrom.Unwitnessed(record)) > 0 {
 		r.Warning = witness.CouldNotFail + "; a read must follow a write that succeeded"
 	}
-	r.NotTested = append(witness.PropertiesLine(record.Untested()), record.Gaps()...)
+	r.NotTested = record.NotTested()
 }
 
 func (r *maelstromReport) doubts() (facts []fact) {

@@ -19,15 +19,22 @@ type original struct {
 	ok    []int    // the indexes of those that succeeded
 }
 
+// originalOf leaves out the calls, which are costly.
 func originalOf(h []history.Op) *original {
-	o := &original{ops: h, calls: make([]string, len(h))}
+	o := &original{ops: h}
 	for i := range h {
 		if h[i].Outcome == history.OK {
 			o.ok = append(o.ok, i)
-			o.calls[i] = h[i].Call()
 		}
 	}
 	return o
+}
+
+func (o *original) spellCalls() {
+	o.calls = make([]string, len(o.ops))
+	for _, i := range o.ok {
+		o.calls[i] = o.ops[i].Call()
+	}
 }
 
 // before is the cut of the operations that began before a record of the trace.
@@ -40,12 +47,12 @@ func (o *original) divides(in cut) bool {
 	return slices.ContainsFunc(o.ok, in) && slices.ContainsFunc(o.ok, func(i int) bool { return !in(i) })
 }
 
-// failed claims that the operations of a cut have failed.
+// failed claims that the operations of a cut have failed. They keep their outputs, for a checker that expects no failure.
 func (o *original) failed(in cut) []history.Op {
 	h := slices.Clone(o.ops)
 	for _, i := range o.ok {
 		if in(i) {
-			h[i].Outcome, h[i].Output = history.Failed, nil
+			h[i].Outcome = history.Failed
 		}
 	}
 	return h

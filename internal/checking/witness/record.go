@@ -45,6 +45,9 @@ type Record struct {
 	Operations map[string]Tally `json:"operations,omitempty"` // by kind
 	Kindless   bool             `json:"kindless,omitempty"`   // there are too many kinds to count, so they are data
 
+	// Unasked says why the checker gets no falsified histories, so that its properties count as checked; "": it gets them.
+	Unasked string `json:"unasked,omitempty"`
+
 	HasJudge bool `json:"has_judge,omitempty"`
 	HasCheck bool `json:"has_check,omitempty"`
 	Kit      bool `json:"kit,omitempty"`     // the workload is distsim's own, so each of its operations should succeed
@@ -87,6 +90,7 @@ func (r *Record) Plus(other *Record) *Record {
 	sum.Dependent = r.Dependent || other.Dependent
 	sum.Overlapped = r.Overlapped || other.Overlapped
 	sum.Resumed = r.Resumed || other.Resumed
+	sum.Unasked = max(r.Unasked, other.Unasked)
 	sum.HasJudge = r.HasJudge || other.HasJudge
 	sum.HasCheck = r.HasCheck || other.HasCheck
 	sum.Kit = r.Kit || other.Kit
@@ -106,6 +110,19 @@ func (r *Record) Raise(property string, status Status) {
 		r.Properties = map[string]Status{}
 	}
 	r.Properties[property] = max(r.Properties[property], status)
+}
+
+// NotePass enters what a run that has passed shows without a checker. Its servers have restarted at some records.
+func (r *Record) NotePass(h []history.Op, restarts []uint64) {
+	o := originalOf(h)
+	r.Runs = 1
+	r.Overlapped = len(o.racers()) > 0
+	for _, restart := range restarts {
+		if slices.ContainsFunc(o.ok, o.before(restart)) {
+			r.Restarted = 1
+		}
+		r.Resumed = r.Resumed || o.divides(o.before(restart))
+	}
 }
 
 // Count adds the operations of a history, except those of the setup.

@@ -37,6 +37,7 @@ type Search struct {
 	*original
 	record *Record
 	sought []string // the properties that need a witness
+	asked  bool
 	hung   bool
 }
 
@@ -54,14 +55,13 @@ func (s *Search) Run(record *Record) {
 	s.record = record
 	s.Known = New().Plus(s.Known)
 	s.noteProperties()
-	s.noteRestarts()
-	record.Runs = 1
 	if history.Count(s.History).OK > 0 { // otherwise the test has a better message, or its checker looks at the world
 		record.Checker = max(record.Checker, Missing)
 	}
 	if len(s.sought) == 0 {
 		return
 	}
+	s.original = originalOf(s.History)
 	if len(s.History) > 2*shortHistory && len(s.rejections(slices.Clone(s.History[:shortHistory]))) == 0 {
 		s.search(s.History[:shortHistory])
 	}
@@ -71,7 +71,7 @@ func (s *Search) Run(record *Record) {
 			record.Checker = Found
 		}
 	}
-	if s.original != nil && !s.hung {
+	if s.asked && !s.hung {
 		s.ask(slices.Clone(s.History)) // a checker that remembers its latest history is left with the true one
 	}
 }
@@ -95,24 +95,16 @@ func (s *Search) noteProperties() {
 	}
 }
 
-// noteRestarts counts the run if a restart could have lost something.
-func (s *Search) noteRestarts() {
-	first := slices.IndexFunc(s.History, func(o history.Op) bool { return o.Outcome == history.OK })
-	if first >= 0 && len(s.Restarts) > 0 && s.History[first].Invoked < slices.Max(s.Restarts) {
-		s.record.Restarted = 1
-	}
-}
-
 func (s *Search) search(h []history.Op) {
 	r := s.record
 	r.Order = max(r.Order, s.Known.Order, Missing)
 	r.Races = max(r.Races, s.Known.Races, Missing)
 	r.Restart = max(r.Restart, s.Known.Restart, Missing)
-	r.Overlapped, r.Resumed = r.Overlapped || s.Known.Overlapped, r.Resumed || s.Known.Resumed
 	if s.hasAll() && (s.OfFile || r.Order == Found && r.Races == Found && (r.Restart == Found || r.Restarted == 0)) {
 		return
 	}
 	s.original = originalOf(h)
+	s.spellCalls()
 	s.seekProperties()
 	if !s.OfFile {
 		s.seek(&r.Order, s.across(s.halves()))
@@ -162,7 +154,6 @@ func (s *Search) seek(status *Status, histories iter.Seq[[]history.Op]) {
 // seekRaces also lets a refused request succeed, since a refusal is all that a rival may see of the holder of a lock.
 func (s *Search) seekRaces() {
 	cuts := spread(s.racers(), mostOthers)
-	s.record.Overlapped = s.record.Overlapped || len(cuts) > 0
 	s.seek(&s.record.Races, s.across(cuts))
 	s.seek(&s.record.Races, func(yield func([]history.Op) bool) {
 		for _, in := range cuts {
@@ -180,7 +171,6 @@ func (s *Search) seekRestart() {
 			cuts = append(cuts, in)
 		}
 	}
-	s.record.Resumed = s.record.Resumed || len(cuts) > 0
 	s.seek(&s.record.Restart, s.across(spread(cuts, mostOthers)))
 }
 
@@ -251,6 +241,9 @@ func (s *Search) rejections(h []history.Op) map[string]checker.Verdict {
 	}
 	falsified.Mark(h)
 	results, objects := s.ask(h)
+	if objects && len(s.Results) > 0 && !s.hung && history.Count(h).Failed > history.Count(s.ops).Failed {
+		return nil // a checker with results may only be surprised that an operation can fail
+	}
 	rejected, spoken := map[string]checker.Verdict{}, map[string]bool{}
 	for _, r := range results {
 		spoken[r.Property] = true
@@ -278,7 +271,7 @@ func (s *Search) declares(property string) bool {
 	return slices.ContainsFunc(s.Results, func(r checker.Result) bool { return r.Property == property && r.Witnessed })
 }
 
-// patience is for how long a checker may take over a falsified history. After that it is abandoned.
+// patience is for how long a checker may take over a falsified history. After that it is abandoned, and taken at its word.
 const patience = 20 * time.Second
 
 // ask calls the checker in a goroutine of its own, which t.Fatal may end. It reports whether the checker has objected
@@ -287,6 +280,7 @@ func (s *Search) ask(h []history.Op) (results []checker.Result, objects bool) {
 	if s.hung {
 		return nil, true
 	}
+	s.asked = true
 	type answer struct {
 		results []checker.Result
 		objects bool
@@ -307,6 +301,7 @@ func (s *Search) ask(h []history.Op) (results []checker.Result, objects bool) {
 		return a.results, asserted || a.objects && !s.OfFile
 	case <-time.After(patience):
 		s.hung = true
+		s.record.Unasked = "it took too long over a falsified history"
 		return nil, true
 	}
 }

@@ -40,13 +40,16 @@ func (r *Record) Gaps() (lines []string) {
 	if !r.Kit || r.Excused {
 		lines = r.neverSucceeded()
 	}
-	if r.Checker != Found {
+	if r.Unasked != "" {
+		lines = append(lines, "whether the checker could have failed, since "+r.Unasked)
+	}
+	if r.Checker == Missing || !r.HasJudge && !r.HasCheck || len(r.Operations) == 0 && !r.Kindless {
 		return lines
 	}
-	if r.Races == Missing && r.lacksRaces() && r.Runs >= manyRuns {
+	if r.lacksRaces() && r.Runs >= manyRuns {
 		lines = append(lines, "races between clients, since no two got answers at the same time that depend on each other; let several work on the same data")
 	}
-	if r.Restart == Missing && r.lacksRestart() && r.Restarted >= manyRestarts {
+	if r.lacksRestart() && r.Restarted >= manyRestarts {
 		lines = append(lines, "what survives a restart, since no answer after one depends on an operation before it; let the clients read for longer, or add an audit")
 	}
 	return lines
@@ -65,17 +68,17 @@ func (r *Record) neverSucceeded() []string {
 	return []string{"operations that never succeeded: " + strings.Join(kinds, ", ")}
 }
 
-// PropertiesLine is the line under "not tested" on some properties; nil if there are none.
-func PropertiesLine(names []string) []string {
-	if len(names) == 0 {
-		return nil
+// NotTested are all lines under that label, for a hunt that knows its properties only from the examined runs.
+func (r *Record) NotTested() (lines []string) {
+	if names := r.Untested(); len(names) > 0 {
+		lines = []string{"properties that no examined run exercised: " + strings.Join(names, ", ")}
 	}
-	return []string{"properties that no run exercised: " + strings.Join(names, ", ")}
+	return append(lines, r.Gaps()...)
 }
 
 // Lines are all of them with their labels, for a summary that has no other lines under "not tested".
 func (r *Record) Lines() []string {
-	untested := append(PropertiesLine(r.Untested()), r.Gaps()...)
+	untested := r.NotTested()
 	return append(Labelled("warning", r.Warnings()), Labelled("not tested", untested)...)
 }
 
