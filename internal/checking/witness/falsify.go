@@ -19,15 +19,22 @@ type original struct {
 	ok    []int    // the indexes of those that succeeded
 }
 
+// originalOf leaves out the calls, which are costly.
 func originalOf(h []history.Op) *original {
-	o := &original{ops: h, calls: make([]string, len(h))}
+	o := &original{ops: h}
 	for i := range h {
 		if h[i].Outcome == history.OK {
 			o.ok = append(o.ok, i)
-			o.calls[i] = h[i].Call()
 		}
 	}
 	return o
+}
+
+func (o *original) spellCalls() {
+	o.calls = make([]string, len(o.ops))
+	for _, i := range o.ok {
+		o.calls[i] = o.ops[i].Call()
+	}
 }
 
 // before is the cut of the operations that began before a record of the trace.
@@ -40,12 +47,12 @@ func (o *original) divides(in cut) bool {
 	return slices.ContainsFunc(o.ok, in) && slices.ContainsFunc(o.ok, func(i int) bool { return !in(i) })
 }
 
-// failed claims that the operations of a cut have failed.
+// failed claims that the operations of a cut have failed. They keep their outputs, for a checker that expects no failure.
 func (o *original) failed(in cut) []history.Op {
 	h := slices.Clone(o.ops)
 	for _, i := range o.ok {
 		if in(i) {
-			h[i].Outcome, h[i].Output = history.Failed, nil
+			h[i].Outcome = history.Failed
 		}
 	}
 	return h
@@ -61,14 +68,37 @@ func (o *original) without(in cut) (h []history.Op) {
 	return h
 }
 
-// repeated gives the operations outside a cut the answers of equal requests in it. It returns nil if that changes nothing.
-func (o *original) repeated(in cut) []history.Op {
+// answers has the first answer to each request of a cut.
+func (o *original) answers(in cut) map[string]any {
 	answers := map[string]any{}
 	for _, i := range slices.Backward(o.ok) {
 		if in(i) {
 			answers[o.calls[i]] = o.ops[i].Output
 		}
 	}
+	return answers
+}
+
+// granted is like repeated for the operations that have failed.
+func (o *original) granted(in cut) (h []history.Op) {
+	answers := o.answers(in)
+	for i, op := range o.ops {
+		if op.Outcome != history.Failed || in(i) {
+			continue
+		}
+		if answer, known := answers[op.Call()]; known {
+			if h == nil {
+				h = slices.Clone(o.ops)
+			}
+			h[i].Outcome, h[i].Output = history.OK, answer
+		}
+	}
+	return h
+}
+
+// repeated gives the operations outside a cut the answers of equal requests in it. It returns nil if that changes nothing.
+func (o *original) repeated(in cut) []history.Op {
+	answers := o.answers(in)
 	var h []history.Op
 	for _, i := range o.ok {
 		answer, known := answers[o.calls[i]]
@@ -121,9 +151,14 @@ func (o *original) varies(op int) bool {
 	})
 }
 
+// followsAnother reports whether a different request has succeeded that began before an operation.
+func (o *original) followsAnother(op int) bool {
+	return slices.ContainsFunc(o.ok, func(i int) bool { return i < op && o.calls[i] != o.calls[op] })
+}
+
 // scaled changes the speed of time, for checkers of leases and deadlines.
 func (o *original) scaled(times, by time.Duration) []history.Op {
-	h := slices.Clone(o.ops)
+	h := append([]history.Op{}, o.ops...) // an empty one still shows whether the checker reads it
 	for i := range h {
 		h[i].InvokedAt = h[i].InvokedAt * times / by
 		h[i].ReturnedAt = h[i].ReturnedAt * times / by
@@ -132,8 +167,10 @@ func (o *original) scaled(times, by time.Duration) []history.Op {
 }
 
 // racers lists the cuts of the clients that have a successful operation at the same time as another client. If only
-// one client has any, its processes stand for clients.
+// one client has any, its processes stand for clients. An audit reads the data of all clients, so its answers depend on
+// those that never meet. With one, the two operations must also be about the same data.
 func (o *original) racers() (all []cut) {
+	audited := slices.ContainsFunc(o.ok, func(i int) bool { return o.ops[i].Audit })
 	work := slices.DeleteFunc(slices.Clone(o.ok), func(i int) bool { return o.ops[i].Audit || o.ops[i].Setup })
 	actor := func(i int) int { return o.ops[i].ID.Client }
 	if !slices.ContainsFunc(work, func(i int) bool { return actor(i) != actor(work[0]) }) {
@@ -143,7 +180,7 @@ func (o *original) racers() (all []cut) {
 	for _, i := range work {
 		open = slices.DeleteFunc(open, func(k int) bool { return o.ops[k].Returned < o.ops[i].Invoked })
 		for _, k := range open {
-			if actor(k) != actor(i) {
+			if actor(k) != actor(i) && (!audited || mayShare(o.ops[k].Input, o.ops[i].Input)) {
 				actors = append(actors, actor(k), actor(i))
 			}
 		}

@@ -36,8 +36,17 @@ type Record struct {
 	Races   Status `json:"races,omitempty"`   // on a client that overlaps with another
 	Restart Status `json:"restart,omitempty"` // on operations before the restart of a server
 
+	Dependent bool `json:"dependent,omitempty"` // some cut has shown that an answer depends on another operation
+
+	// These stand in for Races and Restart if no answer depends on earlier operations, as with the total of a bank.
+	Overlapped bool `json:"overlapped,omitempty"` // two clients got answers at the same time
+	Resumed    bool `json:"resumed,omitempty"`    // operations succeeded both before and after a restart
+
 	Operations map[string]Tally `json:"operations,omitempty"` // by kind
 	Kindless   bool             `json:"kindless,omitempty"`   // there are too many kinds to count, so they are data
+
+	// Unasked says why the checker gets no falsified histories, so that its properties count as checked; "": it gets them.
+	Unasked string `json:"unasked,omitempty"`
 
 	HasJudge bool `json:"has_judge,omitempty"`
 	HasCheck bool `json:"has_check,omitempty"`
@@ -78,6 +87,10 @@ func (r *Record) Plus(other *Record) *Record {
 	sum.Order = max(r.Order, other.Order)
 	sum.Races = max(r.Races, other.Races)
 	sum.Restart = max(r.Restart, other.Restart)
+	sum.Dependent = r.Dependent || other.Dependent
+	sum.Overlapped = r.Overlapped || other.Overlapped
+	sum.Resumed = r.Resumed || other.Resumed
+	sum.Unasked = max(r.Unasked, other.Unasked)
 	sum.HasJudge = r.HasJudge || other.HasJudge
 	sum.HasCheck = r.HasCheck || other.HasCheck
 	sum.Kit = r.Kit || other.Kit
@@ -97,6 +110,19 @@ func (r *Record) Raise(property string, status Status) {
 		r.Properties = map[string]Status{}
 	}
 	r.Properties[property] = max(r.Properties[property], status)
+}
+
+// NotePass enters what a run that has passed shows without a checker. Its servers have restarted at some records.
+func (r *Record) NotePass(h []history.Op, restarts []uint64) {
+	o := originalOf(h)
+	r.Runs = 1
+	r.Overlapped = len(o.racers()) > 0
+	for _, restart := range restarts {
+		if slices.ContainsFunc(o.ok, o.before(restart)) {
+			r.Restarted = 1
+		}
+		r.Resumed = r.Resumed || o.divides(o.before(restart))
+	}
 }
 
 // Count adds the operations of a history, except those of the setup.
@@ -143,6 +169,11 @@ func (r *Record) Is(property string, status Status) bool {
 	has, known := r.Properties[property]
 	return known && has == status
 }
+
+// A checker that does not notice the order of operations would not notice the other cuts either. So it lacks a race or
+// a restart only if the runs had none.
+func (r *Record) lacksRaces() bool   { return r.Races != Found && (r.Order == Found || !r.Overlapped) }
+func (r *Record) lacksRestart() bool { return r.Restart != Found && (r.Order == Found || !r.Resumed) }
 
 // Untested lists the properties that have no witness.
 func (r *Record) Untested() []string {
