@@ -29,7 +29,7 @@ func (r *Result) SeekWitnesses(known *witness.Record, asserted func() bool) {
 	r.Coverage.Witnesses = record
 	record.HasJudge, record.HasCheck = c.judge != nil, c.hasCheck
 	record.Kit, record.Excused = r.World.Internals().State().Kit, c.excused
-	record.Count(r.Operations)
+	record.Count(r.Operations, r.World.Internals().State().Optional)
 	passes := len(r.Findings) == 0 && !slices.ContainsFunc(c.results, func(x checker.Result) bool { return x.Verdict != checker.Holds })
 	for _, p := range r.Properties {
 		judged := slices.ContainsFunc(c.results, func(x checker.Result) bool { return x.Property == p.Name })

@@ -58,6 +58,8 @@ type Record struct {
 type Tally struct {
 	Tried int `json:"tried"`
 	OK    int `json:"ok"`
+
+	Optional bool `json:"optional,omitempty"` // a kit's service need not offer them
 }
 
 const (
@@ -125,15 +127,18 @@ func (r *Record) NotePass(h []history.Op, restarts []uint64) {
 	}
 }
 
-// Count adds the operations of a history, except those of the setup.
-func (r *Record) Count(h []history.Op) {
+// Count adds the operations of a history, except those of the setup. The map gives names to the optional kinds.
+func (r *Record) Count(h []history.Op, optional map[string]string) {
 	for i := range h {
-		tally := Tally{Tried: 1}
+		kind, tally := kindOf(h[i].Call()), Tally{Tried: 1}
+		if name, ok := optional[kind]; ok {
+			kind, tally.Optional = name, true
+		}
 		if h[i].Outcome == history.OK {
 			tally.OK = 1
 		}
 		if !h[i].Setup {
-			r.count(kindOf(h[i].Call()), tally)
+			r.count(kind, tally)
 		}
 	}
 }
@@ -146,7 +151,7 @@ func (r *Record) count(kind string, more Tally) {
 		r.Operations = map[string]Tally{}
 	}
 	was := r.Operations[kind]
-	r.Operations[kind] = Tally{was.Tried + more.Tried, was.OK + more.OK}
+	r.Operations[kind] = Tally{was.Tried + more.Tried, was.OK + more.OK, more.Optional}
 	if len(r.Operations) > mostKinds {
 		r.Operations, r.Kindless = nil, true
 	}

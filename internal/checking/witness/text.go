@@ -26,10 +26,7 @@ func (r *Record) Warnings() (lines []string) {
 		lines = append(lines, CouldNotFail,
 			"make sure that writes succeed, that clients record the reads that follow them, and that the checker compares their results")
 	}
-	if r.Kit {
-		lines = append(lines, r.neverSucceeded()...)
-	}
-	return lines
+	return append(lines, r.neverSucceeded(true)...)
 }
 
 // Gaps are the lines under "not tested", except for that on the properties in Untested.
@@ -37,9 +34,7 @@ func (r *Record) Gaps() (lines []string) {
 	if r == nil {
 		return nil
 	}
-	if !r.Kit || r.Excused {
-		lines = r.neverSucceeded()
-	}
+	lines = r.neverSucceeded(false)
 	if r.Unasked != "" {
 		lines = append(lines, "whether the checker could have failed, since "+r.Unasked)
 	}
@@ -55,10 +50,13 @@ func (r *Record) Gaps() (lines []string) {
 	return lines
 }
 
-func (r *Record) neverSucceeded() []string {
+// neverSucceeded is a line on those kinds of operations that must succeed, or on the others.
+func (r *Record) neverSucceeded(required bool) []string {
 	var kinds []string
 	for _, kind := range slices.Sorted(maps.Keys(r.Operations)) {
-		if t := r.Operations[kind]; t.OK == 0 && t.Tried >= manyTries {
+		t := r.Operations[kind]
+		isRequired := r.Kit && !r.Excused && !t.Optional
+		if t.OK == 0 && t.Tried >= manyTries && isRequired == required {
 			kinds = append(kinds, fmt.Sprintf("%s (a sample of %d)", kind, t.Tried))
 		}
 	}
