@@ -29,15 +29,12 @@ func (r *Result) SeekWitnesses(known *witness.Record, asserted func() bool) {
 	r.Coverage.Witnesses = record
 	record.HasJudge, record.HasCheck = c.judge != nil, c.hasCheck
 	record.Kit, record.Excused = r.World.Internals().State().Kit, c.excused
-	record.Count(r.Operations)
+	record.Count(r.Operations, r.World.Internals().State().Optional)
 	passes := len(r.Findings) == 0 && !slices.ContainsFunc(c.results, func(x checker.Result) bool { return x.Verdict != checker.Holds })
 	for _, p := range r.Properties {
 		judged := slices.ContainsFunc(c.results, func(x checker.Result) bool { return x.Property == p.Name })
 		switch {
 		case p.Name == guests.SharedVolumeProperty: // a limit, and no property of the service
-		case p.Verdict.Broken() && judged:
-			record.Raise(p.Name, witness.Found)
-			record.Checker = witness.Found
 		case judged || p.Verdict == checker.Unknown:
 		case p.Vacuous:
 			record.Raise(p.Name, witness.Idle)
@@ -45,7 +42,12 @@ func (r *Result) SeekWitnesses(known *witness.Record, asserted func() bool) {
 			record.Raise(p.Name, witness.Found)
 		}
 	}
-	if c.asked && passes {
+	record.NoteViolations(r.Operations, r.World.Internals().State().Restarts, c.results)
+	if passes {
+		record.NotePass(r.Operations, r.World.Internals().State().Restarts)
+	}
+	record.Unasked = known.Unasked
+	if c.asked && passes && known.Unasked == "" {
 		r.falsify(record, known, asserted)
 	}
 }

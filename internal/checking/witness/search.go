@@ -2,6 +2,7 @@ package witness
 
 import (
 	"errors"
+	"iter"
 	"maps"
 	"slices"
 	"time"
@@ -36,6 +37,7 @@ type Search struct {
 	*original
 	record *Record
 	sought []string // the properties that need a witness
+	asked  bool
 	hung   bool
 }
 
@@ -53,14 +55,13 @@ func (s *Search) Run(record *Record) {
 	s.record = record
 	s.Known = New().Plus(s.Known)
 	s.noteProperties()
-	s.noteRestarts()
-	record.Runs = 1
 	if history.Count(s.History).OK > 0 { // otherwise the test has a better message, or its checker looks at the world
 		record.Checker = max(record.Checker, Missing)
 	}
 	if len(s.sought) == 0 {
 		return
 	}
+	s.original = originalOf(s.History)
 	if len(s.History) > 2*shortHistory && len(s.rejections(slices.Clone(s.History[:shortHistory]))) == 0 {
 		s.search(s.History[:shortHistory])
 	}
@@ -70,7 +71,7 @@ func (s *Search) Run(record *Record) {
 			record.Checker = Found
 		}
 	}
-	if s.original != nil && !s.hung {
+	if s.asked && !s.hung {
 		s.ask(slices.Clone(s.History)) // a checker that remembers its latest history is left with the true one
 	}
 }
@@ -94,14 +95,6 @@ func (s *Search) noteProperties() {
 	}
 }
 
-// noteRestarts counts the run if a restart could have lost something.
-func (s *Search) noteRestarts() {
-	first := slices.IndexFunc(s.History, func(o history.Op) bool { return o.Outcome == history.OK })
-	if first >= 0 && len(s.Restarts) > 0 && s.History[first].Invoked < slices.Max(s.Restarts) {
-		s.record.Restarted = 1
-	}
-}
-
 func (s *Search) search(h []history.Op) {
 	r := s.record
 	r.Order = max(r.Order, s.Known.Order, Missing)
@@ -111,10 +104,11 @@ func (s *Search) search(h []history.Op) {
 		return
 	}
 	s.original = originalOf(h)
+	s.spellCalls()
 	s.seekProperties()
 	if !s.OfFile {
-		s.seek(&r.Order, s.halves())
-		s.seek(&r.Races, spread(s.racers(), mostOthers))
+		s.seek(&r.Order, s.across(s.halves()))
+		s.seekRaces()
 		s.seekRestart()
 	}
 }
@@ -134,7 +128,7 @@ func (s *Search) halves() []cut {
 }
 
 // across yields the falsified histories of some cuts. Some may be nil.
-func (s *Search) across(cuts []cut) func(func([]history.Op) bool) {
+func (s *Search) across(cuts []cut) iter.Seq[[]history.Op] {
 	return func(yield func([]history.Op) bool) {
 		for _, in := range cuts {
 			if s.divides(in) && !(yield(s.failed(in)) && yield(s.repeated(in)) && yield(s.without(in))) {
@@ -144,17 +138,30 @@ func (s *Search) across(cuts []cut) func(func([]history.Op) bool) {
 	}
 }
 
-// seek sets a status to Found if the checker sees a violation across one of some cuts.
-func (s *Search) seek(status *Status, cuts []cut) {
+// seek sets a status to Found if the checker sees a violation in one of some falsified histories.
+func (s *Search) seek(status *Status, histories iter.Seq[[]history.Op]) {
 	if *status == Found {
 		return
 	}
-	for h := range s.across(cuts) {
+	for h := range histories {
 		if slices.Contains(slices.Collect(maps.Values(s.rejections(h))), checker.Violated) {
 			*status = Found
 			return
 		}
 	}
+}
+
+// seekRaces also lets a refused request succeed, since a refusal is all that a rival may see of the holder of a lock.
+func (s *Search) seekRaces() {
+	cuts := spread(s.racers(), mostOthers)
+	s.seek(&s.record.Races, s.across(cuts))
+	s.seek(&s.record.Races, func(yield func([]history.Op) bool) {
+		for _, in := range cuts {
+			if !yield(s.granted(in)) {
+				return
+			}
+		}
+	})
 }
 
 func (s *Search) seekRestart() {
@@ -164,14 +171,16 @@ func (s *Search) seekRestart() {
 			cuts = append(cuts, in)
 		}
 	}
-	s.seek(&s.record.Restart, spread(cuts, mostOthers))
+	s.seek(&s.record.Restart, s.across(spread(cuts, mostOthers)))
 }
 
 func (s *Search) seekProperties() {
+	violated := false // by some falsified history so far
 	// try reports whether the search must go on after a falsified history.
 	try := func(h []history.Op) (more bool) {
-		for name := range s.rejections(h) {
+		for name, verdict := range s.rejections(h) {
 			s.record.Raise(name, Found)
+			violated = violated || verdict == checker.Violated
 		}
 		return !s.hasAll()
 	}
@@ -183,7 +192,9 @@ func (s *Search) seekProperties() {
 		cuts = append(cuts, func(i int) bool { return i == op })
 	}
 	for h := range s.across(cuts) {
-		if !try(h) {
+		more := try(h)
+		s.record.Dependent = s.record.Dependent || violated
+		if !more {
 			return
 		}
 	}
@@ -194,10 +205,11 @@ func (s *Search) seekProperties() {
 
 // alterAnswers tries wrong answers. A checker may reject one because that request can have only one answer, as a read
 // of a register that is never written. So it counts only if the answer varies, or is accepted without the other operations.
+// The latter needs another request before it, since a checker may take the initial state from the first answer.
 func (s *Search) alterAnswers() {
 	for _, op := range spread(s.ok, mostSingles) {
 		varies := s.varies(op)
-		if !varies && s.OfFile {
+		if !varies && (s.OfFile || !s.followsAnother(op)) {
 			continue
 		}
 		for _, answer := range altered(s.ops[op].Output) {
@@ -229,10 +241,13 @@ func (s *Search) rejections(h []history.Op) map[string]checker.Verdict {
 	}
 	falsified.Mark(h)
 	results, objects := s.ask(h)
+	if objects && len(s.Results) > 0 && !s.hung && history.Count(h).Failed > history.Count(s.ops).Failed {
+		return nil // a checker with results may only be surprised that an operation can fail
+	}
 	rejected, spoken := map[string]checker.Verdict{}, map[string]bool{}
 	for _, r := range results {
 		spoken[r.Property] = true
-		if r.CanRetry() {
+		if r.CanRetry() && r.Steps > 0 { // a merged result can always be retried
 			r.Verdict = checker.Violated
 		}
 		if r.Verdict.Broken() && !s.declares(r.Property) {
@@ -256,7 +271,7 @@ func (s *Search) declares(property string) bool {
 	return slices.ContainsFunc(s.Results, func(r checker.Result) bool { return r.Property == property && r.Witnessed })
 }
 
-// patience is for how long a checker may take over a falsified history. After that it is abandoned.
+// patience is for how long a checker may take over a falsified history. After that it is abandoned, and taken at its word.
 const patience = 20 * time.Second
 
 // ask calls the checker in a goroutine of its own, which t.Fatal may end. It reports whether the checker has objected
@@ -265,6 +280,7 @@ func (s *Search) ask(h []history.Op) (results []checker.Result, objects bool) {
 	if s.hung {
 		return nil, true
 	}
+	s.asked = true
 	type answer struct {
 		results []checker.Result
 		objects bool
@@ -285,6 +301,7 @@ func (s *Search) ask(h []history.Op) (results []checker.Result, objects bool) {
 		return a.results, asserted || a.objects && !s.OfFile
 	case <-time.After(patience):
 		s.hung = true
+		s.record.Unasked = "it took too long over a falsified history"
 		return nil, true
 	}
 }
