@@ -88,7 +88,7 @@ func (c TwoPhaseCommit) Build(w *sim.World) {
 		w.AddServer(func() sim.Node { return c.Participant(openingBalances(owners, sim.Server(2+i))) })
 	}
 	w.AddInvariant(commitInvariants(w, owners, c.State)...)
-	teller{TwoPhaseCommit: c}.addClients(w)
+	teller{TwoPhaseCommit: c, firstCalls: &firstCallWatch{world: w}}.addClients(w)
 	if applies(w, semantics.NormalService) && oneSeedIn(4, w) {
 		watchRepeats(w, c.Timeout, c.MaxStall)
 	}
@@ -97,6 +97,7 @@ func (c TwoPhaseCommit) Build(w *sim.World) {
 // A teller is a client of the bank.
 type teller struct {
 	TwoPhaseCommit
+	firstCalls *firstCallWatch
 
 	// insist, if set, says whether to ask for the outcome of a transaction again when its time is up.
 	insist func(client sim.NodeID, id history.ID) (again func() bool)
@@ -231,8 +232,13 @@ func (c teller) do(p *sim.Proc, id history.ID, tx ops.Transaction) []int64 {
 	if c.insist != nil {
 		again = c.insist(p.ID(), id)
 	}
-	for p.Elapsed() < deadline || again() {
-		switch balances, outcome := c.Call(p, coordinator, id, tx); outcome {
+	endFirstCall := c.firstCalls.begin(p.ID())
+	for first := true; p.Elapsed() < deadline || again(); first = false {
+		balances, outcome := c.Call(p, coordinator, id, tx)
+		if first {
+			endFirstCall(outcome)
+		}
+		switch outcome {
 		case Committed:
 			require(len(balances) == len(tx.Legs), "with Committed, TwoPhaseCommit.Call must return a balance for each leg, also on a retry")
 			op.OK(ops.Settlement{Balances: balances})

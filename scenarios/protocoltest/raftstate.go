@@ -14,7 +14,8 @@ import (
 type raftGroup struct {
 	raft Raft
 
-	led, voted, committed bool // some state has shown it
+	led, voted bool   // some state has shown it
+	committed  uint64 // the highest commit index that a state has shown
 
 	// What the operators know of the leader of the highest term.
 	term   uint64
@@ -39,6 +40,9 @@ func (g *raftGroup) invariants(w *sim.World) []sim.Invariant {
 	rules = append(rules, stateShown(writes, g.missing))
 	if !applies(w, semantics.NormalService) {
 		return rules
+	}
+	if oneSeedIn(16, w) {
+		g.watchIdleLog(w)
 	}
 	if !g.raft.changesVoters() { // a server that was removed may disturb the leader
 		rules = append(rules, mirrors.KeepsLeader(w.Servers(), g.raft.Timeout))
@@ -65,7 +69,7 @@ func (g *raftGroup) missing() string {
 	switch {
 	case !g.led:
 		return "Leader"
-	case !g.committed:
+	case g.committed == 0:
 		return "a CommitIndex"
 	}
 	return ""
@@ -76,7 +80,7 @@ func (g *raftGroup) state(server sim.Node) RaftState {
 	s := g.raft.State(server)
 	g.led = g.led || s.Leader
 	g.voted = g.voted || s.VotedFor != 0
-	g.committed = g.committed || s.CommitIndex > 0
+	g.committed = max(g.committed, s.CommitIndex)
 	require(s.TermAt != nil, "Raft.State must set TermAt")
 	require(!s.Leader || g.voted, "Raft.State returned a leader, but never a vote; it must set VotedFor")
 	require(int64(s.LastIndex) >= 0, "Raft.State returned a negative LastIndex; that of an empty log is 0")

@@ -88,7 +88,7 @@ func (t *attempt) coverage(h []history.Op) *Coverage {
 	c := &Coverage{Runs: 1, Operations: len(h), Outcomes: &Outcomes{n.OK, n.Failed, n.Unknown}, Audience: t.settings.Audience}
 	c.NeedsSuccess = !t.system.AllowNoSuccess && (t.setup.Judge != nil || len(h) > 0)
 	c.ofGuests(t.world, h, t.result.Auditor, t.result.SetupClient)
-	for _, text := range t.monitor.watch.Warnings {
+	for _, text := range slices.Concat(t.monitor.watch.Warnings, t.world.Internals().State().Warnings) {
 		c.warn(Counted{text, 1})
 	}
 	c.Episodes = len(t.checks.Episodes)

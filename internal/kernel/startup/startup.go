@@ -71,6 +71,9 @@ type State struct {
 	// Unchecked lists the properties that the world cannot check and the settings that cannot apply, each with its reason.
 	Unchecked []string
 
+	// Warnings are those of a kit about this run.
+	Warnings []string
+
 	// RecipeName names the recipe that the fault planner follows. It is "" if the faults are listed, or the world has no themes.
 	RecipeName string
 
