@@ -148,6 +148,10 @@ Random values follow their distributions, so a schedule [adds no luck](debugging
 | stale leaders | A leader that was cut off gets new requests, along with old messages of its peers. |
 | restarts | Servers restart, at times with a stalled disk, while one minority after the other is away. |
 
+A seed with changing leaders then tries one more schedule, in which a message outlasts two changes of leader. The leader takes requests, and a rival
+overwrites them. The first leader is then elected again, and gets the replies from its earlier term. This needs at least three servers that
+elect a leader after a timeout, and links that are not FIFO.
+
 A schedule that fails is written as a plan, with overrides, pauses and crashes. It counts only if that plan fails under the ordinary scheduler,
 with all phases and within the fault model. That is then the seed's run; otherwise the row's planner makes it. The summary counts only that run.
 

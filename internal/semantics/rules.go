@@ -587,4 +587,9 @@ const (
 	//  - before: need only serve its clients
 	//  - since: must also [work well without faults](own-protocol.md#normal-service)
 	NormalService Rule = 7
+
+	// ReturningLeaders: a seed whose random schedules have changing leaders
+	//  - before: tries only those
+	//  - since: also tries one in which [a leader returns](faults.md#random-schedules) and gets replies from its earlier term
+	ReturningLeaders Rule = 7
 )

@@ -30,6 +30,11 @@ type walk struct {
 	leader  *node         // the server that has sent the latest broadcast
 	echoes  bool          // see returnToAbsent
 	asked   bool          // it gets the clients' requests next
+
+	isComeback bool
+	hub        *node      // if set, only its links to servers carry messages
+	deaf       sim.NodeID // no message reaches it
+	answered   *node      // the latest server that has broadcast because of a peer's message
 }
 
 // messageWeight is how many other steps a message of the protocol counts as, so that polling does not use up an epoch.
@@ -43,13 +48,18 @@ func (w *walk) play() {
 	if len(w.out) == 0 || w.serverCount < 2 {
 		return
 	}
+	w.queue, w.parked, w.queued = w.queue[:0], w.parked[:0], 1
+	w.stalled, w.leader, w.asked = nil, nil, false
+	w.style, w.hub, w.deaf = walkStyle{}, nil, 0
+	if w.isComeback {
+		w.playComeback()
+		return
+	}
 	w.style = w.random.walkStyle(w.name)
 	if !w.model.Rounds.Peers { // clients run the protocol, and an operation that times out takes the place of a deposed leader
 		w.style.thin, w.style.asleep = w.random.pick(30, 50, 65), w.random.pick(30, 60)
 		w.style.anyTimer = w.random.pick(40, 100)
 	}
-	w.queue, w.parked, w.queued = w.queue[:0], w.parked[:0], 1
-	w.stalled, w.leader, w.asked = nil, nil, false
 	hasWork := !w.world.ClientsDone()
 	idle := func() bool { return hasWork && w.world.ClientsDone() }
 	for left := w.style.length * messageWeight; left > 0 && !w.over() && !idle() && !rounds.IsCostlyToCheck(w.world); {
@@ -59,7 +69,11 @@ func (w *walk) play() {
 			left -= w.returnToAbsent()
 		}
 	}
-	w.style = walkStyle{}
+	w.endHealthy()
+}
+
+func (w *walk) endHealthy() {
+	w.style, w.hub = walkStyle{}, nil
 	w.beginEpoch()
 	w.take(healthyEnd * messageWeight)
 }
@@ -160,9 +174,21 @@ func (w *walk) takeStep() {
 	}
 }
 
-// timeOut fires timers until a message leaves. A protocol that counts ticks needs many.
+// ticks bounds the timers that fire until a message leaves. A protocol that counts ticks needs many.
+const ticks = 40
+
+// timeOutAt fires the timers of one node until a message leaves it.
+func (w *walk) timeOutAt(n *node) {
+	isFromNode := func(m message) bool { return m.From == uint32(n.id) && m.To != m.From }
+	for i, before := 0, len(w.messages); i < ticks && !slices.ContainsFunc(w.messages[before:], isFromNode) && !w.over(); i++ {
+		if !w.wake(n) {
+			return
+		}
+	}
+}
+
+// timeOut fires timers until a message leaves.
 func (w *walk) timeOut() {
-	const ticks = 40
 	chosen := w.anyOf(w.all)
 	keeps := w.random.chance(w.style.anyTimer) && !w.isAway(chosen.id)
 	for i, before := 0, len(w.messages); i < ticks && len(w.messages) == before && !w.over(); i++ {

@@ -56,6 +56,16 @@ func (w *Walker) Next() bool {
 	return w.again()
 }
 
+// Comeback is like Next, for a schedule in which a leader returns and gets the replies from its earlier term.
+// It must be the last. It does not run if no election could replace a leader, or if no message may be overtaken.
+func (w *Walker) Comeback() bool {
+	if w.limits == nil || !w.model.Rounds.Peers || w.walk.serverCount < 3 || w.fifo {
+		return false
+	}
+	w.walk.isComeback = true
+	return w.Next()
+}
+
 func (w *Walker) again() bool {
 	const mostSteps = 6000 // for nodes that keep each other busy
 	w.random = w.seed

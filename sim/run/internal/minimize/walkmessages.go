@@ -32,6 +32,9 @@ func (w *walk) noteBroadcast(by *step) {
 	if by.node.IsServer() {
 		w.leader = w.node(by.node)
 		w.asked = by.from.IsServer() && w.random.chance(w.style.request) // it may just have won an election
+		if by.from.IsServer() && by.from != by.node {
+			w.answered = w.leader
+		}
 	}
 	if w.random.chance(w.style.cue) {
 		w.left = min(w.left, messageWeight*w.random.intn(3))
@@ -70,7 +73,9 @@ func (w *walk) missesTurn(m *message) bool {
 	from, to := sim.NodeID(m.From), sim.NodeID(m.To)
 	switch r, s := &w.random, &w.style; {
 	case !w.isOfProtocol(from, to):
-		return false
+		return w.hub != nil
+	case w.hub != nil && from != w.hub.id && to != w.hub.id, to == w.deaf:
+		return true
 	case w.isAway(from), w.isAway(to), w.cut == [2]sim.NodeID{from, to}, w.cut == [2]sim.NodeID{to, from}:
 		return true
 	case w.essential != nil && r.chance(s.omit) && !slices.Contains(w.essential, w.world.Trace().Names[m.Name].Name):
