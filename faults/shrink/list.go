@@ -4,38 +4,14 @@ import (
 	"slices"
 
 	"distsim/faults"
+	"distsim/internal/planning/ddmin"
 	"distsim/sim"
 )
 
-// remove drops elements while the rest still fails: chunks of half the list,
-// then of a quarter, and so on (after Zeller and Hildebrandt, Simplifying and
-// Isolating Failure-Inducing Input, 2002), and at last single ones until none
-// can go.
+// remove drops elements while the rest still fails, the last ones first: what comes after the failure is dropped soonest.
 func remove[T any](list []T, fails func([]T) bool) []T {
-	if len(list) > 1 && fails([]T{}) {
-		return []T{}
-	}
-	for size := len(list) / 2; size > 1; size /= 2 {
-		list, _ = sweep(list, size, fails)
-	}
-	for again := true; again; {
-		list, again = sweep(list, 1, fails)
-	}
+	list, _ = ddmin.Least(list, ddmin.LastToFirst, func() bool { return false }, fails)
 	return list
-}
-
-// sweep tries to drop every chunk of a size, the last ones first: what comes
-// after the failure is dropped soonest.
-func sweep[T any](list []T, size int, fails func([]T) bool) (rest []T, dropped bool) {
-	for to := len(list); to > 0; {
-		from := max(0, to-size)
-		// never nil, which concatenating nothing would be: to a plan that is "drawn"
-		if without := append(append([]T{}, list[:from]...), list[to:]...); fails(without) {
-			list, dropped = without, true
-		}
-		to = from
-	}
-	return list, dropped
 }
 
 // only is the faults that satisfy a condition, in a new list that is never nil.

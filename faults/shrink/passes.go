@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"distsim/faults"
+	"distsim/internal/planning/ddmin"
 )
 
 // reduce lists the operations, which may make the failure larger at first, and descends from there.
@@ -52,29 +53,25 @@ func (s *searcher) calm() {
 	}
 }
 
-// drop removes parts of a list of the best plan: all, then halves, and so on to single ones, the last
-// first.
+// drop removes parts of a list of the best plan. It runs several candidates at once if the search is wide enough.
 func (s *searcher) drop(slack int, length func(*faults.Plan) int, without func(p *faults.Plan, from, to int)) {
-	for size := length(&s.best.Plan); size > 0; size /= 2 {
-		for to := length(&s.best.Plan); to > 0 && !s.over(); {
-			var candidates []faults.Plan
-			var from []int
-			for end := to; end > 0 && len(candidates) < s.o.Width; end = from[len(from)-1] {
-				from = append(from, max(0, end-size))
+	var next []faults.Plan
+	remove := func(from, to int) bool {
+		if len(next) == 0 {
+			for end := to; end > 0 && len(next) < s.o.Width; end -= to - from {
 				p := s.best.Plan.Clone()
-				without(&p, from[len(from)-1], end)
-				candidates = append(candidates, p)
+				without(&p, max(0, end-(to-from)), end)
+				next = append(next, p)
 			}
-			s.foresee(candidates, s.most())
-			for i, p := range candidates {
-				to = from[i]
-				if s.try(p, slack) {
-					break
-				}
-			}
-			to = min(to, length(&s.best.Plan))
+			s.foresee(next, s.most())
 		}
+		removed := s.try(next[0], slack)
+		if next = next[1:]; removed {
+			next = nil
+		}
+		return removed
 	}
+	ddmin.List{Len: func() int { return length(&s.best.Plan) }, Remove: remove, Over: s.over}.Halve()
 }
 
 func (s *searcher) fewerFaults() {

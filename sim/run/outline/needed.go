@@ -7,10 +7,10 @@ import (
 
 	"distsim/checker/story"
 	"distsim/faults"
+	"distsim/internal/planning/ddmin"
 	"distsim/sim"
 	"distsim/sim/run"
 	"distsim/sim/run/account"
-	"distsim/sim/run/internal/ddmin"
 	"distsim/sim/run/internal/injected"
 	"distsim/sim/run/reduce"
 )
@@ -159,7 +159,7 @@ func (t *tester) least() (needed []cause, complete bool) {
 	if len(needed) < len(t.all) && (t.over() || !t.fails(needed)) {
 		needed = t.all
 	}
-	return ddmin.Least(needed, t.over, t.fails)
+	return ddmin.Least(needed, ddmin.FirstToLast, t.over, t.fails)
 }
 
 func (t *tester) fails(some []cause) bool {
