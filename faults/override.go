@@ -1,6 +1,7 @@
 package faults
 
 import (
+	"cmp"
 	"fmt"
 
 	"distsim/sim"
@@ -139,6 +140,21 @@ type Overriding struct {
 	among  []sim.Outcomes // what was possible, where used
 	misfit []string       // why it had no effect where it was asked for
 	next   sim.Chooser
+
+	draws map[drawKind]drawRange // what the clients have drawn
+}
+
+// drawKind names the draws of one kind by one client.
+type drawKind struct {
+	client sim.NodeID
+	name   string
+}
+
+// drawRange is the first and the last of those; zero: there was none.
+type drawRange struct{ first, last sim.Identity }
+
+func isClientDraw(id sim.Identity) bool {
+	return id.Subject == sim.OfNode && id.Purpose == sim.ForValue && id.Node.IsClient()
 }
 
 // Overrides is a Chooser that decides as the list says and leaves the rest to
@@ -147,7 +163,7 @@ type Overriding struct {
 // has no effect; of what a crash keeps, the most there is.
 func Overrides(list []Override, next sim.Chooser) *Overriding {
 	o := &Overriding{list: list, by: map[sim.Identity]int{}, used: make([]bool, len(list)),
-		among: make([]sim.Outcomes, len(list)), misfit: make([]string, len(list)), next: next}
+		among: make([]sim.Outcomes, len(list)), misfit: make([]string, len(list)), next: next, draws: map[drawKind]drawRange{}}
 	for i, x := range list {
 		o.by[x.ID] = i
 	}
@@ -156,6 +172,10 @@ func Overrides(list []Override, next sim.Chooser) *Overriding {
 
 // Choose is called by the kernel for every decision.
 func (o *Overriding) Choose(id sim.Identity, out sim.Outcomes, drawn int64) int64 {
+	if isClientDraw(id) {
+		kind := drawKind{id.Node, id.Name}
+		o.draws[kind] = drawRange{cmp.Or(o.draws[kind].first, id), id}
+	}
 	if i, ok := o.by[id]; ok {
 		if v, fits := o.list[i].fit(out); fits {
 			o.used[i], o.among[i] = true, out

@@ -128,10 +128,22 @@ func (o *Overriding) Unapplied(w *sim.World) []Unapplied {
 		case o.misfit[i] != "":
 			out = append(out, Unapplied{"overrides", i, x.String(), o.misfit[i]})
 		default:
-			out = append(out, Unapplied{"overrides", i, x.String(), "the run never made this decision" + inParts(w, x.ID)})
+			out = append(out, Unapplied{"overrides", i, x.String(), "the run never made this decision" + inParts(w, x.ID) + o.drawnInstead(x.ID)})
 		}
 	}
 	return out
+}
+
+// drawnInstead names the draws that a client has made of a kind. They show whether it counts them by operation.
+func (o *Overriding) drawnInstead(id sim.Identity) string {
+	made, ok := o.draws[drawKind{id.Node, id.Name}]
+	switch {
+	case !ok || !isClientDraw(id):
+		return ""
+	case made.first == made.last:
+		return fmt.Sprintf("; of this kind it has only %v", made.first)
+	}
+	return fmt.Sprintf("; of this kind it has %v to %v", made.first, made.last)
 }
 
 // Unapplied lists the operations that were not asked as listed.

@@ -85,6 +85,9 @@ func (id Identity) String() string {
 	case OfPlanner:
 		return fmt.Sprintf("planner %s #%d", id.Name, id.K)
 	default:
+		if op := id.K >> opShift; op > 0 && id.Node.IsClient() {
+			return fmt.Sprintf("draw %v %s op %d #%d", id.Node, id.Name, op, id.K&(1<<opShift-1))
+		}
 		return fmt.Sprintf("draw %v %s #%d", id.Node, id.Name, id.K)
 	}
 }

@@ -18,6 +18,7 @@ func (m *message) counterexample(s *small) {
 	}
 	m.outline(s.why.Outline(textWidth))
 	m.age(s.run)
+	m.WriteString(s.why.Hints(textWidth))
 	title := "Shrunk counterexample"
 	if !s.shrunk {
 		title = "Counterexample"
@@ -32,7 +33,9 @@ func (m *message) counterexample(s *small) {
 		m.line(0, "\n%s (%v): too long to list; the page has all events.", title, a.Size)
 	}
 	m.stack(s.stack(), guestLines)
-	m.WriteString(s.why.Unusual.Text(textWidth))
+	if s.why.Account == nil {
+		m.WriteString(s.why.Unusual.Text(textWidth))
+	}
 	if !s.shrunk {
 		m.WriteString(fitted(m.o.facts()))
 	}

@@ -172,13 +172,14 @@ func (r *runner) listSteps(t testing.TB, o *Outcome) {
 // small shrinks and explains a failed run; nil if it cannot. A plan that is the result of shrinking is
 // only explained.
 func (r *runner) small(t testing.TB, o *Outcome, file string, budget time.Duration) *small {
-	f, err := analysis.Run(r.subject(t), o.Result, r.steps(t, o, budget, shrunk.Name.MatchString(file)))
+	steps := r.steps(t, o, budget, shrunk.Name.MatchString(file))
+	_, steps.BuiltIn = r.cfg.System.(drawsParams)
+	f, err := analysis.Run(r.subject(t), o.Result, steps)
 	if err != nil {
 		return nil
 	}
 	out := &small{why: f.Why, run: f.Small, shrunk: f.Replaced}
-	_, builtIn := r.cfg.System.(drawsParams)
-	out.brief = builtIn && !testing.Verbose() && reduce.IsPlain(f.Plan)
+	out.brief = steps.BuiltIn && !testing.Verbose() && reduce.IsPlain(f.Plan)
 	if out.shrunk {
 		out.params = shrunk.Changed(o.Plan, f.Search.Plan).String()
 		out.files = r.keepShrunk(t, f.Failure, file)

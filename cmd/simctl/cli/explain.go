@@ -17,6 +17,7 @@ import (
 	"distsim/faults/shrink"
 	"distsim/internal/failure/shrunk"
 	"distsim/internal/trace/nodenames"
+	"distsim/scenarios"
 	"distsim/sim/run"
 	"distsim/sim/run/causes"
 	"distsim/sim/run/outline"
@@ -45,6 +46,9 @@ func (a *app) explain() *cobra.Command {
 operations, the changes of state that matter, and the violation (✗). Reruns test that those faults
 are enough, and that each is needed; the line below the outline says with what result.
 
+For your own handlers, up to three hints (?) follow: the most unusual steps that the outline lacks.
+They come from a comparison with passing runs, and most are not the faulty step. -v adds the statistics.
+
 --steps adds every delivery, timer, crash and restart, with the fields that it changed (old→new)
 and what it wrote and sent. A liveness violation then also shows the steps that repeat, and the
 state of the healthy servers. The steps always follow if the bug needs one exact order of events.
@@ -59,8 +63,8 @@ run is repeated without it:
              after this event; 0% is shown only just before the rate rises
   ●          from here on all of them fail; not shown if they do from the first event on
 
-Up to three unusual steps follow such a table, or a long run with many faults: those that most
-failing runs have and passing runs lack, with the counts. They are hints, not tested causes.
+Up to three unusual steps follow such a table: those that most failing runs have and passing
+runs lack, with the counts. They are hints, not tested causes.
 
 --against also runs the shrunk plan without the bug, and shows the first step that differs and
 later ones that lead to the failure. Its argument is a git revision or a folder with other
@@ -68,9 +72,9 @@ sources; a revision is built in a temporary folder. For a scenario it can also b
 without the bug, or a scenario that differs only in the fix. If the listed operations fail
 there too, the bug may be in the clients, and --keep-clients is tried.
 
---lines instruments the code under test, and adds source lines to a step that is
-clearly the most unusual. They say where to start reading; the bug is often in another
-function. It needs the go command and the sources.
+--lines instruments the code under test, and lists the most unusual steps with their statistics.
+If one stands out, it gets up to two source lines that it executed. The bug is usually in
+another function. It needs the go command and the sources.
 
 With guests, --lines names three functions of the Go guests.
 
@@ -99,12 +103,12 @@ nothing to compare with, or no instrumented build, 130 interrupted.`,
 	cmd.Flags().StringVarP(&f.out, "out", "o", "", "write the shrunk plan to `FILE`")
 	cmd.Flags().StringVar(&f.against, "against", "", "compare with `OTHER`, which lacks the bug: a git revision, folder, simctl or scenario")
 	cmd.Flags().BoolVar(&f.steps, "steps", false, "also list every step of a run of handlers")
-	cmd.Flags().BoolVarP(&a.verbose, "verbose", "v", false, "also print the command for a debugger")
+	cmd.Flags().BoolVarP(&a.verbose, "verbose", "v", false, "also print the statistics behind the hints, and the command for a debugger")
 	cmd.Flags().BoolVar(&f.json, "json", false, "print one JSON document")
 	cmd.Flags().StringVar(&f.format, "format", "text", "text, json, or mermaid: a sequence diagram of the steps")
 	cmd.Flags().BoolVar(&f.keepClients, "keep-clients", false, keepClientsUsage)
 	f.records.add(cmd)
-	cmd.Flags().BoolVar(&f.lines, "lines", false, "instrument the code, and add source lines to the unusual steps")
+	cmd.Flags().BoolVar(&f.lines, "lines", false, "instrument the code, and name source lines that the most unusual step executed")
 	cmd.Flags().StringSliceVar(&f.skip, "lines-skip", nil, "with --lines: leave out these `PACKAGES`, such as nodes/wal/...")
 	cmd.Flags().StringVar(&f.ranking, "probed-ranking", "", "")
 	cmd.Flags().Lookup("probed-ranking").Hidden = true
@@ -193,6 +197,7 @@ func (a *app) explainPlan(file *subject.Plan, f *explainFlags, compare bool) (er
 		return failure.RankForParent(file, f.property, f.ranking)
 	}
 	o := failure.Options{Explain: true, Rank: f.format != "mermaid", TextOnly: f.format == "text"}
+	_, o.BuiltIn = scenarios.Find(scenarios.All(), file.Scenario.Name)
 	if compare {
 		if o.Against, err = file.At(a.ctx, f.against); err != nil {
 			return err
@@ -244,10 +249,16 @@ func (a *app) showExplanation(x *explained) {
 	if text := x.Outline(width); text != "" {
 		a.out.printf("%s", text)
 		a.paragraph(x.origin())
+		a.out.printf("%s", x.Hints(width))
 		if steps := x.Account.Section("Shrunk counterexample", width); steps != "" && x.listsSteps() {
 			a.out.printf("\n%s", steps)
 		}
-		a.out.printf("%s", x.Unusual.Text(width))
+		switch {
+		case x.Account == nil || x.of.Probed():
+			a.out.printf("%s", x.Unusual.Text(width))
+		case a.verbose && x.Unusual != nil:
+			a.out.printf("%s", (&causes.Unusual{Steps: x.Unusual.Hints}).Text(width))
+		}
 		return
 	}
 	told := *x.Explanation

@@ -31,6 +31,8 @@ func TestSweepOwnTestInTheBrowser(t *testing.T) {
 			if s.hash() != hash {
 				s.Errorf("the page opens on the run %s, want the plan's %s", s.hash(), hash)
 			}
+			s.sees(".steps .tested", "the fault (!) is enough")
+			s.sees(".steps .other", "all steps")
 			losesAWrite(s)
 			mistypesTheFix(s, p)
 			fixesTheRegister(s, p)

@@ -48,7 +48,7 @@ func (p *Page) draw(text *bytes.Buffer, s *search) (err error) {
 	for _, orders := range info.PartialLinearizations() {
 		slices.SortFunc(orders, slices.Compare) // they come in the order of a map
 	}
-	info.AddAnnotations(p.annotations(s.parts))
+	info.AddAnnotations(append(p.annotations(s.parts), p.faultAnnotations()...))
 	return porcupine.Visualize(model, info, text)
 }
 
@@ -67,6 +67,23 @@ func (p *Page) annotations(parts []*part) (list []porcupine.Annotation) {
 		if first := part.Ops[0]; part.steps > mostSteps {
 			add(first, "incomplete search", fmt.Sprintf("The partition of %v may have longer orders than those shown.", first.ID))
 		}
+	}
+	return list
+}
+
+// faultAnnotations have a row for each kind of fault, and further rows for faults of one kind that overlap.
+func (p *Page) faultAnnotations() (list []porcupine.Annotation) {
+	busyUntil := map[string]uint64{}
+	for _, f := range p.Faults {
+		row := f.Kind
+		for n := 2; busyUntil[row] > f.From; n++ {
+			row = fmt.Sprint(f.Kind, " ", n)
+		}
+		busyUntil[row] = f.To
+		list = append(list, porcupine.Annotation{
+			Tag: row, Start: int64(f.From), End: int64(f.To),
+			Description: oneLine(f.Words, longestLabel), Details: oneLine(f.Words, longestTooltip), BackgroundColor: "#fec",
+		})
 	}
 	return list
 }

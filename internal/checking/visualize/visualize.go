@@ -34,6 +34,8 @@ type Part struct {
 
 // A Page is the visualization of a run. The zero value has nothing to draw.
 type Page struct {
+	Faults []Fault // in the order in which they began
+
 	sources    []*Source
 	violations []Violation
 	remote     hidden[func() ([]byte, error)]
@@ -43,6 +45,12 @@ type Page struct {
 type Violation struct {
 	Culprit         history.Op
 	Anomaly, Detail string
+}
+
+// A Fault is shown in a row for its kind.
+type Fault struct {
+	Kind, Words string
+	From, To    uint64 // trace records
 }
 
 // Described is an output in the words of a model. Summaries prefer it to the text in the trace.

@@ -14,7 +14,8 @@
 // Contents: explanation.go what an explanation is · explain.go how it is found · handlers.go from an outline ·
 // guests.go and choose.go for guests · facts.go what may be told · without.go running again without it ·
 // futures.go the point of no return · nearest.go what little would have saved the run · text.go the
-// explanation as text · summary.go for a report · unusual*.go the steps that differ most from those of passing runs; see [Rank].
+// explanation as text · summary.go for a report · unusual*.go the steps that differ most from those of passing runs; see [Rank] ·
+// hints.go those that an outline lacks.
 //
 // # Design
 //

@@ -64,15 +64,3 @@ func (e *explainer) takeSteps(steps []story.Step) {
 		e.facts = append(e.facts, f)
 	}
 }
-
-// numberUnusual finds the unusual steps in the account.
-func (x *Explanation) numberUnusual() {
-	if x.Unusual == nil || !x.Account.Whole() {
-		return
-	}
-	for i, s := range x.Unusual.Steps {
-		if at := slices.IndexFunc(x.Account.Rows, func(r account.Row) bool { return r.Record == s.Record }); at >= 0 {
-			x.Unusual.Steps[i].Step = x.Account.Rows[at].Step
-		}
-	}
-}

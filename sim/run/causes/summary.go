@@ -11,6 +11,9 @@ import (
 // Summary is the explanation for an HTML report: the selected steps, and what the reruns have shown.
 func (x *Explanation) Summary() (steps []story.Step, remarks string) {
 	property := x.Property + ": " + cmp.Or(x.Promise, x.Headline) + "."
+	if x.Account != nil {
+		return x.outline.Steps, strings.TrimSpace(wrapped([]string{property}, 0) + x.Hints(0))
+	}
 	if x.outline != nil {
 		return x.outline.Steps, strings.TrimSpace(wrapped([]string{property}, 0) + x.Unusual.Text(0))
 	}

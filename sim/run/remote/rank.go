@@ -11,6 +11,7 @@ import (
 type rankRequest struct {
 	Budget uint64
 	Lines  bool
+	Shown  []uint64
 }
 
 func (q *rankRequest) answer(s reduce.Subject, plan faults.Plan, property string) *reply {
@@ -18,7 +19,7 @@ func (q *rankRequest) answer(s reduce.Subject, plan faults.Plan, property string
 	if err != nil {
 		return replyOf(nil, err)
 	}
-	return &reply{Unusual: causes.Rank(s, failing, property, causes.RankOptions{Budget: q.Budget, Lines: q.Lines})}
+	return &reply{Unusual: causes.Rank(s, failing, property, causes.RankOptions{Budget: q.Budget, Lines: q.Lines, Shown: q.Shown})}
 }
 
 // Rank is [causes.Rank] in the test's process. It returns nil if the test does not answer, or was built
@@ -28,7 +29,7 @@ func (h *Host) Rank(failing *run.Result, property string, o causes.RankOptions) 
 	if err != nil || o.Stop != nil && o.Stop() {
 		return nil
 	}
-	q.Rank = &rankRequest{o.Budget, o.Lines}
+	q.Rank = &rankRequest{o.Budget, o.Lines, o.Shown}
 	r, err := h.ask(q)
 	if err != nil {
 		return nil

@@ -34,6 +34,7 @@ type Options struct {
 	Explain  bool             // with Shrink
 	TextOnly bool             // with Explain: see causes.Options
 	Rank     bool             // with Explain: find the unusual steps
+	BuiltIn  bool             // with Rank: see analysis.Options
 	Search   reduce.Options   // its Stop is that of the context
 	Against  *subject.Version // to compare the shrunk run with; may be nil
 	Out      *files.Out       // for the shrunk plan; may be nil
@@ -147,6 +148,7 @@ func (r *Report) steps(ctx context.Context) analysis.Options {
 		SearchStopped: func() string { return "it was interrupted" },
 		LaterStopped:  func() string { return "they were interrupted" },
 		RankFirst:     true,
+		BuiltIn:       asked.BuiltIn,
 		Cause:         asked.Cause,
 		AroundSearch: func(search analysis.Search) (small *triage.Failure, err error) {
 			bounds := asked.Search

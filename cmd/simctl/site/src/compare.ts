@@ -1,6 +1,7 @@
 // Two runs beside each other.
 
 import { seconds } from "../../../../sim/run/page/src/dom";
+import { briefly } from "../../../../sim/run/page/src/link";
 import { type View } from "../../../../sim/run/page/src/view";
 import { type Shown } from "./pane";
 
@@ -24,7 +25,8 @@ export function turn(before: Shown, now: Shown): string {
 export function align(before: Shown, now: Shown): void {
   for (const [one, other] of [[before, now], [now, before]] as const) {
     const own = (one.view.run.doc.stories ?? []).filter((s) => other.view.run.doc.holds.includes(s.property));
-    if (own.length > 0) one.view.tellStory(own.find((s) => s.property === one.about) ?? own[0]);
+    const story = own.find((s) => s.property === one.about) ?? own[0];
+    if (story) one.view.tellStory(briefly(story));
   }
   together(before.view, now.view);
   if (now.outcome.parts_ns === undefined) return;

@@ -108,7 +108,7 @@ export function status(e: Experiment, { all, now, attempt }: Runs, challenge: Ch
     line.append(attempt?.solved ? h("b", { class: "fine" }, "✓ Solved") : verdict(view) || "", attempt?.text || headline || "", " ");
     const last = story?.property && story.steps.at(-1);
     if (last) line.append(button(`Go to ${reading(last.at_ns / 1000)} s`, () => view.go(story.steps.length - 1), { class: "jump" }));
-    const others = (view.run.doc.stories ?? []).filter((s) => s !== story).map((s) => s.property);
+    const others = (view.run.doc.stories ?? []).filter((s) => s.property !== story?.property).map((s) => s.property);
     if (!attempt && last && others.length > 0) line.append(` Also violated: ${others.join(", ")}.`);
   }
   return line;

@@ -3,6 +3,7 @@
 import { cycleOf } from "../../../../sim/run/page/src/cycle";
 import { counted, h } from "../../../../sim/run/page/src/dom";
 import { legend } from "../../../../sim/run/page/src/legend";
+import { briefly } from "../../../../sim/run/page/src/link";
 import { stage } from "../../../../sim/run/page/src/stage";
 import { verdict } from "../../../../sim/run/page/src/header";
 import { type Tracks } from "../../../../sim/run/page/src/tracks";
@@ -39,12 +40,12 @@ function whenVisible(element: HTMLElement, gone: AbortSignal): HTMLElement {
 
 function header(label: string, { outcome, view, about }: Shown): HTMLElement {
   const broken = (view.run.doc.stories ?? []).filter((s) => s.property !== "");
-  const tabs = broken.map((story) => h("button", { type: "button", role: "tab", onclick: () => view.tellStory(story) }, "✗ " + story.property));
+  const tabs = broken.map((story) => h("button", { type: "button", role: "tab", onclick: () => view.tellStory(briefly(story)) }, "✗ " + story.property));
   const kept = outcome.verdict === "holds" ? (outcome.untested ? "no property is violated" : "all properties hold") : view.run.doc.holds.includes(about) && about;
   const headline = h("h2");
   const update = () => {
     headline.textContent = view.story?.headline ?? "Inconclusive: a checker could not decide";
-    tabs.forEach((tab, i) => tab.setAttribute("aria-selected", String(broken[i] === view.story)));
+    tabs.forEach((tab, i) => tab.setAttribute("aria-selected", String(broken[i]?.property === view.story?.property)));
   };
   view.listen((change) => change === "story" && update());
   update();

@@ -23,11 +23,11 @@ type pattern struct {
 	tally
 }
 
-// group sorts the meaningful facts into groups.
+// group sorts the meaningful facts into groups. A mixed one is left out, since it may be from another turn of a loop than the effect.
 func (t *table) group() (all []*group) {
 	seed, byHash := maphash.MakeSeed(), map[uint64][]*group{} // the hash only speeds up the search
 	for _, f := range t.facts {
-		if f.topic != site && (!f.meaningful() || !slices.Contains(t.questions, f.question)) {
+		if f.mixed || f.topic != site && (!f.meaningful() || !slices.Contains(t.questions, f.question)) {
 			continue
 		}
 		rows := t.column(f)

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"distsim/sim/run/internal/steps"
+	"distsim/sim/run/probe"
 )
 
 // class says how a run relates to the failing one.
@@ -33,6 +34,7 @@ type fact struct {
 	*question
 	answer int64
 	column int
+	mixed  bool // of a probe: one step of the failing run has found its condition both true and false, as in a loop
 }
 
 // handlerKey tells apart the code that steps run: the type of node, and the type of message.
@@ -68,7 +70,7 @@ type block struct {
 func newTable(own []*step) *table {
 	t := &table{own: own, sites: map[int32]int{}}
 	add := func(q *question, answer int64) {
-		f := &fact{q, answer, len(t.facts)}
+		f := &fact{question: q, answer: answer, column: len(t.facts)}
 		t.facts, q.facts = append(t.facts, f), append(q.facts, f)
 	}
 	for _, q := range questionsFor(own) {
@@ -86,6 +88,12 @@ func newTable(own []*step) *table {
 			if _, known := t.sites[id]; !known {
 				t.sites[id] = len(t.facts)
 				add(&question{topic: site, a: int(id)}, yes)
+			}
+		}
+		for _, id := range s.Sites {
+			if probe.Sites()[id].Kind == probe.True && slices.Contains(s.Sites, id+1) {
+				t.facts[t.sites[id]].mixed = true
+				t.facts[t.sites[id+1]].mixed = true
 			}
 		}
 	}
