@@ -67,6 +67,26 @@ func TestOverridesThatDecidedNothingAreListed(t *testing.T) {
 		`override 3 (message n1>n2 faults_test.hello #13 latency: 1): this decision takes a duration, not a whole number`)
 }
 
+func TestAnOverrideOfAClientsDrawNamesTheDrawsOfTheRun(t *testing.T) {
+	draw := func(kind string, op, k uint64) faults.Override {
+		return faults.Override{ID: sim.Identity{Subject: sim.OfNode, Node: sim.Client(1), Name: kind, K: op<<20 | k}, Kind: sim.Pick}
+	}
+	chooser := faults.Overrides([]faults.Override{draw("early", 1, 1), draw("key", 0, 1), draw("none", 2, 3)}, nil)
+	w := sim.New(sim.Config{Chooser: chooser})
+	w.AddClient(sim.Go(func(p *sim.Proc) {
+		p.Intn("early", 2)
+		for range 2 {
+			p.NextOp()
+			p.Intn("key", 2)
+		}
+	}))
+	w.RunUntil(ms)
+	wantUnapplied(t, chooser.Unapplied(w),
+		`override 1 (draw c1 early op 1 #1 value: 0): the run never made this decision; of this kind it has only draw c1 early #1`,
+		`override 2 (draw c1 key #1 value: 0): the run never made this decision; of this kind it has draw c1 key op 1 #1 to draw c1 key op 2 #1`,
+		`override 3 (draw c1 none op 2 #3 value: 0): the run never made this decision`)
+}
+
 func TestOperationsAndReseedsThatNeverCameAreListed(t *testing.T) {
 	club := newClub(1, sim.Config{})
 	load := &faults.Workload{Calls: []faults.Call{{ID: history.ID{Client: 1, N: 1}, Op: ops.Op{Kind: ops.Get, Key: "k"}, At: sim.Time(time.Hour)}}}

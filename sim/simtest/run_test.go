@@ -24,7 +24,7 @@ func TestFailureLeavesAPlanThatReplaysIt(t *testing.T) {
 		"--- FAIL: TestInChild/seed-1 ",
 		"child_test.go:", " (linearizable)\n", " read() = 0 (via n1, after c1 got ok)",
 		"Shrunk counterexample (", " steps, 1 fault, 2 operations):\n", " c1#1 write(1) = ok", "s  n1 crashes",
-		"Tested: the fault (!) is enough, and without it this does not happen.\n",
+		"Tested: the fault (!) is enough, and without it this does not happen.\n", "Hints from a comparison with passing runs",
 		"replay:   SIM_PLAN=testdata/sim/TestInChild/seed-1-small.yaml go test -C store -run '^TestInChild$'\n",
 		"report:   testdata/sim/TestInChild/seed-1-small.html\n",
 		"browser:  go run -mod=mod distsim/cmd/simctl serve store/testdata/sim/TestInChild/seed-1-small.yaml\n",

@@ -51,3 +51,33 @@ func TestPorcupineAgrees(t *testing.T) {
 		}
 	}
 }
+
+// TestPorcupineDrawsTheFaults has a run with a violation, and one without.
+func TestPorcupineDrawsTheFaults(t *testing.T) {
+	for _, r := range []*export.Run{ofScenario(t, "split-brain", 1), ofScenario(t, "raft", 1, faults.Param{Name: "ops", Value: "30"})} {
+		_, data, _ := bytes.Cut(written(t, "porcupine", r), []byte("const data = "))
+		var page struct {
+			Annotations []struct {
+				Tag, Description string
+				Start, End       int
+			}
+		}
+		if err := json.NewDecoder(bytes.NewReader(data)).Decode(&page); err != nil {
+			t.Fatal(err)
+		}
+		drawn, ends := 0, map[string]int{}
+		for _, a := range page.Annotations {
+			if a.Tag == "checker" {
+				continue
+			}
+			if a.Description == "" || a.End < a.Start || a.Start < ends[a.Tag] {
+				t.Errorf("%s: %+v has no words, ends before it begins, or hides another fault", r.Title, a)
+			}
+			drawn++
+			ends[a.Tag] = a.End
+		}
+		if want := len(r.Result.Trace.Struck); drawn != want || want == 0 {
+			t.Errorf("%s: %d of %d faults are drawn", r.Title, drawn, want)
+		}
+	}
+}

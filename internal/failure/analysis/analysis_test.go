@@ -91,3 +91,33 @@ func TestAnInterruptedSearchIsFollowedOnlyByTheRunsToPrint(t *testing.T) {
 		t.Errorf("got %v and %d runs, want only those for the records and the fields", err, runs)
 	}
 }
+
+// The ranking takes seconds, so a text that has no use for it goes without.
+func TestWhichTextsGetHints(t *testing.T) {
+	for _, c := range []struct {
+		scenario       string
+		builtIn, hints bool
+	}{{"split-brain", false, true}, {"split-brain", true, false}, {"livelock", false, false}} {
+		s, _ := scenarios.Find(scenarios.All(), c.scenario)
+		failed, err := s.Run(faults.Plan{Version: faults.Version, Seed: 1}, scenarios.Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		never, ranked, hints := func() bool { return false }, false, false
+		_, err = analysis.Run(s.Subject(), failed.Result, analysis.Options{
+			Options: triage.Options{
+				Property: reduce.Broken(failed.Result, nil), Search: reduce.Options{Stop: never}, ExplainBudget: 1000,
+				Explain: true, TextOnly: true, Rank: true,
+				RankElsewhere: func(_ *run.Result, _ string, o causes.RankOptions) *causes.Unusual {
+					ranked, hints = true, len(o.Shown) > 0
+					return nil
+				},
+			},
+			Stop: never, Shrunk: true, BuiltIn: c.builtIn,
+			AroundRanking: func(_ *triage.Failure, rank analysis.Rank) *causes.Unusual { return rank() },
+		})
+		if err != nil || ranked != c.hints || hints != c.hints {
+			t.Errorf("%+v: ranked %t, hints %t, error %v", c, ranked, hints, err)
+		}
+	}
+}

@@ -5,7 +5,7 @@
 //
 // Contents: account.go the data · index.go what the trace says about each step · faults.go which faults count ·
 // rows.go a step in words · effects.go what it wrote and sent · fold.go idle steps · stall.go a liveness violation ·
-// comments.go the steps of a plan's entries · text.go the layout.
+// comments.go the steps of a plan's entries · single.go one step · text.go the layout.
 package account
 
 import (
@@ -33,6 +33,8 @@ type Account struct {
 
 	// Comments are for faults.Plan.Comments: they name the steps of the plan's overrides and faults.
 	Comments map[string]string `json:"-"`
+
+	index *index // for StepAt
 }
 
 // Size is how much happened.
@@ -100,7 +102,7 @@ func Of(again func(faults.Plan, run.Options) (*run.Result, error), r *run.Result
 	}
 	x := newIndex(r, &r.Findings[i])
 	stall := x.findStall()
-	a := &Account{Property: property, End: x.violation()}
+	a := &Account{Property: property, End: x.violation(), index: x}
 	unread := x.readValues(again, stall)
 	counts, records := x.countFaults()
 	a.FaultRecords = records

@@ -11,6 +11,8 @@ import (
 	"distsim/faults"
 	"distsim/sim"
 	"distsim/sim/run"
+	"distsim/sim/run/internal/steps"
+	"distsim/sim/run/probe"
 	"distsim/sim/run/reduce"
 )
 
@@ -96,6 +98,25 @@ func TestTheStepThatGoesBackIsFirst(t *testing.T) {
 		if strings.Contains(s.Reason, "beats") && 2*s.Passing.With > s.Passing.Of && 3*s.Ordinary.With > s.Ordinary.Of {
 			t.Errorf("a step that passing runs have too is called unusual: %+v", s)
 		}
+	}
+}
+
+func TestAConditionWithBothOutcomesInOneStepIsNoReason(t *testing.T) {
+	first := probe.Register([]probe.Site{{Kind: probe.True}, {Kind: probe.False}, {Kind: probe.True}, {Kind: probe.False}})
+	loops := &step{Step: &steps.Step{State: &steps.Schema{}, Sites: []int32{first + 1, first, first + 2}}}
+	loops.Got.Schema = &steps.Schema{}
+	table := newTable([]*step{loops})
+	table.add(loops, 0, failsNearby)
+	var reasons []int32
+	for _, g := range table.group() {
+		for _, f := range g.facts {
+			if f.topic == site {
+				reasons = append(reasons, int32(f.a))
+			}
+		}
+	}
+	if want := []int32{first + 2}; !reflect.DeepEqual(reasons, want) {
+		t.Errorf("the probes %v can be reasons, want %v", reasons, want)
 	}
 }
 
