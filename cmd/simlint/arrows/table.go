@@ -172,7 +172,7 @@ func internalArrows() []Arrow {
 			"the invariants of nodes import it"},
 		{resources, []string{"std", resources, evidence},
 			"it bounds time and memory, and knows nothing of runs"},
-		{failure, aboveRuns,
+		{failure, slices.Concat(aboveRuns, []string{trace}),
 			"go test and simctl name, shrink and explain a failure alike"},
 		{hunt, aboveRuns,
 			"go test and simctl run, group and judge seeds alike"},
