@@ -8,6 +8,7 @@
 // A mutant forces a condition, drops an operand of && or ||, moves the boundary of a
 // comparison, or deletes a statement. All mutants are built into one test binary, so a program that the test builds
 // by itself, such as a guest, is not mutated. The test must be deterministic. It inherits settings such as SIM_SEEDS.
+// One binary spares each mutant a build of its own, which takes longer than it takes to kill most of them.
 //
 // Each mutant has one of these outcomes:
 //
@@ -16,8 +17,8 @@
 //	survived  the test passes
 //	inactive  the mutant changes no step of the test, so it survives without a run
 //
-// The exit code is 1 unless the file of -survivors lists exactly the mutants of the last two kinds, and 2 after an
-// error. A command that was stopped resumes, as long as the test binary and the settings are the same.
+// The exit code is 1 unless the file of -survivors lists exactly the mutants of the last two kinds, none as harmful. It is
+// 2 after an error. A command that was stopped resumes, as long as the test binary and the settings are the same.
 package main
 
 import (

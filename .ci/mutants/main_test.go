@@ -78,7 +78,7 @@ func TestTheListMustHaveExactlyTheSurvivors(t *testing.T) {
 		right      bool
 	}{
 		{g + "f: b\n\tharmless: it is equivalent", "2 mutants: 1 killed, 0 named, 1 harmless, 0 harmful and 0 unexplained", true},
-		{g + "f: b\n\tharmful: it loses data", "0 harmless, 1 harmful", true},
+		{g + "f: b\n\tharmful: it loses data", "0 harmless, 1 harmful", false},
 		{g, "unexplained survivor (survived) at : f: b", false},
 		{g + "f: *\n\tharmless: all are", "unexplained survivor (survived) at : f: b", false},
 		{g + "f: b\n\tunreachable: nothing calls it", "unexplained survivor (survived) at : f: b", false},

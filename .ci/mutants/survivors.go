@@ -83,5 +83,5 @@ func (s survivors) report(out io.Writer, test string, mutants []*mutant, all boo
 	}
 	fmt.Fprintf(out, "%s: %d mutants: %d killed, %d named, %d harmless, %d harmful and %d unexplained survivors; %d more are unreachable\n",
 		test, len(mutants)-counts[unreachable], counts[killed], counts[named], counts[harmless], counts[harmful], counts[unexplained], counts[unreachable])
-	return counts[unexplained] == 0 && len(unused) == 0
+	return counts[unexplained] == 0 && counts[harmful] == 0 && len(unused) == 0
 }

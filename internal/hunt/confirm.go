@@ -12,7 +12,7 @@ import (
 // confirmRuns further runs about once in 5,000 reports.
 const (
 	confirmRuns = 64
-	confirmWork = 100_000 // in trace records; a long run is repeated less often, but at least once
+	confirmWork = 500_000 // in trace records; a long run is repeated less often, but at least once
 )
 
 // UsualSuspects are what makes a run of handlers differ from the next.

@@ -66,12 +66,19 @@ func Observe(w *sim.World, voters []sim.NodeID, fields Fields) *Sampled {
 func (g *Sampled) Service(timeout time.Duration) []sim.Invariant {
 	rules := []sim.Invariant{g.KeepsLeader(g.voters, timeout)}
 	if !g.fields.has("commit") {
+		g.cannotCheck(`followers-commit, since the servers' state has no field "commit"`)
 		return rules
 	}
-	return append(rules, FollowersCommit(timeout, func(_ *sim.World, id sim.NodeID) (sim.Replica, bool) {
-		s := g.servers.Of(id).latest
-		replica := sim.Replica{Position: max(s.commit, s.snapshot.index), Term: s.term, Leads: s.role == role.Leader, Needs: g.voters}
-		return replica, s.term > 0
+	return append(rules, FollowersCommit(timeout, func(w *sim.World, id sim.NodeID) (sim.Replica, bool) {
+		s, state := g.servers.Of(id).latest, g.servers.Of(id).state
+		if s.term == 0 || s.role != role.Leader && state.Printed && time.Duration(w.Now())-state.At > commitTimeouts/2*timeout {
+			return sim.Replica{}, false // it may have committed since then
+		}
+		replica := sim.Replica{Position: s.commit, Term: s.term, Leads: s.role == role.Leader, Needs: g.voters}
+		if !replica.Leads { // a snapshot's index may count from 1 where the commit index counts from 0
+			replica.Position = max(s.commit, s.snapshot.index)
+		}
+		return replica, true
 	}))
 }
 

@@ -122,3 +122,39 @@ func TestNamesOfFields(t *testing.T) {
 		}
 	}
 }
+
+// A printing server marks its states as a program with a prefix does.
+type printing struct{ scripted }
+
+func (p *printing) State() *observed.State {
+	if p.state != nil {
+		p.state.Printed = true
+	}
+	return p.state
+}
+
+func TestAFollowerIsBehindOnlyIfItsStateIsCurrent(t *testing.T) {
+	script := scripted{fields: []string{"role", "term", "commit"}, story: []string{"n1 true 1 0", "n2 false 1 0", "n3 false 1 0", "n1 true 1 1"}}
+	for _, printed := range []bool{false, true} {
+		w := sim.New(sim.Config{})
+		for range 3 {
+			w.AddServer(func() sim.Node {
+				if printed {
+					return &printing{script}
+				}
+				return new(script)
+			})
+		}
+		w.AddClient(sim.Go(func(p *sim.Proc) {
+			for range 100 {
+				p.Sleep(10 * time.Millisecond)
+			}
+		}))
+		w.AddInvariant(Observe(w, w.Servers(), script.fields).Service(time.Millisecond)...)
+		w.RunWhile(sim.Time(time.Second), func() bool { return true })
+		if behind := len(w.Violations()) > 0; behind == printed {
+			t.Errorf("printed: %t; got %v, want a violation only if every change is observed", printed, w.Violations())
+		}
+		w.Close()
+	}
+}

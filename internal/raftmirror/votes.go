@@ -3,6 +3,7 @@ package raftmirror
 import (
 	"slices"
 
+	"distsim/internal/guests/observed"
 	"distsim/sim"
 )
 
@@ -15,7 +16,8 @@ type ballot struct {
 // A voter is what is known of a server over all its incarnations.
 type voter struct {
 	latest sample
-	forgot uint64 // the term whose vote a restart has erased
+	state  *observed.State // from which that is read
+	forgot uint64          // the term whose vote a restart has erased
 
 	ownIsNext bool // the entry after its commit index is of its term
 }
@@ -31,7 +33,7 @@ func (m *sampledMirror) votedFor(restarted bool) sim.NodeID {
 	if restarted && hasEntry(v.latest) && v.latest.vote == won.vote && s.vote != won.vote {
 		v.forgot = s.term
 	}
-	v.latest = s
+	v.latest, v.state = s, m.state
 	harmless := hasEntry(s) && v.forgot != s.term
 	if s.vote == won.vote || harmless || !m.of.fields.hasLog() || m.of.namesNobody(won.vote) {
 		return won.leader

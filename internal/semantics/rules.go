@@ -575,7 +575,7 @@ const (
 const (
 	// AwaitedBounds: an invariant with a time bound that is still waiting when a run would end
 	//  - before: holds
-	//  - since: [is awaited](sim.md#invariants-with-a-time-bound) until it is decided
+	//  - since: [is awaited](sim.md#invariants-with-a-time-bound), for up to three times its bound
 	AwaitedBounds Rule = 7
 
 	// AgedHandlers: the servers of a seed of `Standard`, if they are handlers

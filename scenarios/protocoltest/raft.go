@@ -47,7 +47,8 @@ type Raft struct {
 	TransferLeadership func(p *sim.Proc, to, target sim.NodeID) (ok bool)
 
 	// Sizes lists values of Servers, of which each seed chooses one. It has no effect if Servers is set.
-	// List 3, 4 and 5. With three servers one reply makes a majority, and only an even number shows that half are none.
+	// List 3, 4 and 5. With three servers one reply makes a majority.
+	// Only an even number reveals a server that takes half of the votes for a majority.
 	Sizes []int
 }
 

@@ -44,7 +44,9 @@ func (g *raftGroup) invariants(w *sim.World) []sim.Invariant {
 	if oneSeedIn(16, w) {
 		g.watchIdleLog(w)
 	}
-	if !g.raft.changesVoters() { // a server that was removed may disturb the leader
+	if state := w.Internals().State(); g.raft.changesVoters() {
+		state.Unchecked = append(state.Unchecked, "keeps-leader, since a server that was removed may disturb the leader")
+	} else {
 		rules = append(rules, mirrors.KeepsLeader(w.Servers(), g.raft.Timeout))
 	}
 	return append(rules, raftmirror.FollowersCommit(g.raft.Timeout, g.replicaAmong(w.Servers())))

@@ -18,21 +18,26 @@ const silentTimeouts = 10
 
 // repeatWatch finds a server that keeps sending messages about finished transactions, after the end of a run.
 //
-// It knows a transaction only by its history.ID. A heartbeat may name the latest transaction, or list many. So only
-// a message about exactly one counts, and a server must repeat those of two.
+// It knows a transaction only by its history.ID. A heartbeat may name the latest transaction of its receiver, or list many.
+// So only a message about exactly one counts, and a server must send the same type of message to the same receiver about two.
 type repeatWatch struct {
 	world          *sim.World
 	timeout, limit sim.Time
 
 	from    sim.Time // when the run would have ended; Never before that
-	repeats []repeat // the latest of each server and transaction
+	repeats []repeat // the latest of each channel and transaction
+}
+
+// A channel is one type of message between two nodes.
+type channel struct {
+	by, to  sim.NodeID
+	message string
 }
 
 type repeat struct {
-	by, to  sim.NodeID
-	about   history.ID
-	message string
-	at      sim.Time
+	channel
+	about history.ID
+	at    sim.Time
 }
 
 func watchRepeats(w *sim.World, timeout, limit time.Duration) {
@@ -54,8 +59,9 @@ func (r *repeatWatch) onSend(w *sim.World, from, to sim.NodeID, m sim.Message) {
 		}
 	}
 	if len(about) == 1 {
-		r.repeats = slices.DeleteFunc(r.repeats, func(x repeat) bool { return x.by == from && x.about == about[0] })
-		r.repeats = append(r.repeats, repeat{from, to, about[0], strings.TrimLeft(fmt.Sprintf("%T", m), "*"), w.Now()})
+		c := channel{from, to, strings.TrimLeft(fmt.Sprintf("%T", m), "*")}
+		r.repeats = slices.DeleteFunc(r.repeats, func(x repeat) bool { return x.channel == c && x.about == about[0] })
+		r.repeats = append(r.repeats, repeat{c, about[0], w.Now()})
 	}
 }
 
@@ -74,7 +80,7 @@ func (r *repeatWatch) look() (waits bool) {
 	r.from = min(r.from, now)
 	r.repeats = slices.DeleteFunc(r.repeats, func(x repeat) bool { return now-x.at > silence })
 	for i, first := range r.repeats {
-		second := slices.IndexFunc(r.repeats[i+1:], func(x repeat) bool { return x.by == first.by })
+		second := slices.IndexFunc(r.repeats[i+1:], func(x repeat) bool { return x.channel == first.channel })
 		if second < 0 {
 			continue
 		}
@@ -92,7 +98,7 @@ func (r *repeatWatch) report(first, second repeat) {
 	r.world.Report(sim.Violation{
 		Property: run.RestProperty, Stalled: true, Nodes: []sim.NodeID{first.by, first.to},
 		Headline: "messages about finished transactions never stop", Evidence: evidence.Symptomf(symptom),
-		Detail: fmt.Sprintf("%v after the last operation, %v still sends %s about %v to %v, and also messages about %v, although no server is in doubt",
-			time.Duration(r.limit), first.by, name, first.about, first.to, second.about),
+		Detail: fmt.Sprintf("%v after the last operation, %v still sends %s to %v about %v and %v, although no server is in doubt",
+			time.Duration(r.limit), first.by, name, first.to, first.about, second.about),
 	})
 }

@@ -88,20 +88,22 @@ func inquiresAgain(_ sim.Node, env *sim.Env, m sim.Message) sim.Message {
 
 type repeatDue inquiry
 
-// sendsHeartbeats is correct, although each heartbeat names the latest transaction of the first client.
+// sendsHeartbeats is correct, although each heartbeat names a transaction: to n1 the latest of c1, and to n2 that of c2.
 func sendsHeartbeats(server sim.Node, env *sim.Env, m sim.Message) sim.Message {
 	type beat struct{ Latest history.ID }
 	if _, ok := m.(prepare); ok {
 		env.Arm(heartbeatDue{}, voteTimeout)
 	}
 	if m == (heartbeatDue{}) {
-		latest := history.ID{Client: 1}
-		for id := range server.(*participant).branches {
-			if id.Client == 1 {
-				latest.N = max(latest.N, id.N)
+		for n := 1; n <= 2; n++ {
+			latest := history.ID{Client: n}
+			for id := range server.(*participant).branches {
+				if id.Client == n {
+					latest.N = max(latest.N, id.N)
+				}
 			}
+			env.Send(sim.Server(n), beat{latest})
 		}
-		env.Send(sim.Server(1), beat{latest})
 		env.Arm(m, voteTimeout)
 	}
 	return m

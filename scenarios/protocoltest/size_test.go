@@ -58,6 +58,20 @@ func TestSeedsChooseSizesAndPlansKeepThem(t *testing.T) {
 	}
 }
 
+func TestEachAdapterRunsItsListedSize(t *testing.T) {
+	raft, bank, lock, set, store := myRaft, myBank, myLock, mySet, myChain
+	raft.Sizes, bank.Sizes, lock.Sizes, set.Sizes, store.Sizes = []int{4}, []int{3}, []int{4}, []int{4}, []int{4}
+	for _, a := range []adapter{raft, bank, lock, set, store} {
+		if got := simtest.Try(a.Config(), 1, a.Build).World.ServerCount(); got != 4 {
+			t.Errorf("%T runs %d servers, want 4", a, got)
+		}
+	}
+	one := faults.Plan{Seed: 1, Params: []faults.Param{{Name: "servers", Value: "1"}}}
+	if _, err := simtest.Replay(raft.Config(), one, raft.Build); err == nil || !strings.Contains(err.Error(), "from 2 to") {
+		t.Errorf("a plan with one Raft server: got %v, want an error with the least size", err)
+	}
+}
+
 func TestLiveServersOfRaftCanBeChanged(t *testing.T) {
 	for _, copied := range []bool{false, true} {
 		cfg := myRaft.Config()

@@ -74,7 +74,7 @@ func (s Store) complete(adapter string) Store {
 	s.Mix = cmp.Or(s.Mix, kit.AllKinds)
 	require(s.Server != nil, "set "+adapter+".Server to the constructor of a server")
 	require(s.Servers >= 2, adapter+".Servers must be at least 2")
-	require(s.Quorum >= 0 && s.Quorum <= s.Servers, "Store.Quorum must be between 1 and Servers, or 0 for a majority")
+	require(s.Quorum >= 0 && s.Quorum <= s.Servers, "Store.Quorum must be between 1 and Servers, or 0 for a majority; with Sizes it counts for three servers, so 3 means all")
 	require(s.Timeout > 0, "set "+adapter+".Timeout to the longest timeout of an election or a retry")
 	require(s.Mix != kv.Mix{Get: s.Mix.Get}, adapter+".Mix must include writes")
 	require(s.Growth.ValueBytes >= 0, adapter+".Growth.ValueBytes must not be negative")

@@ -48,8 +48,8 @@ func (c resolved) sizeOf(plan faults.Plan) (int, error) {
 		return sizes[sim.Draw(plan.Seed, sim.Identity{Subject: sim.OfPlanner, Name: serversParam, K: 1})%uint64(len(sizes))], nil
 	}
 	size, err := strconv.Atoi(text)
-	if err != nil || size < 1 || size > mostServers {
-		return 0, fmt.Errorf("the plan's parameter %s is %q; it must be a number from 1 to %d", serversParam, text, mostServers)
+	if err != nil || size < c.Kit.Least || size > mostServers {
+		return 0, fmt.Errorf("the plan's parameter %s is %q; it must be a number from %d to %d", serversParam, text, c.Kit.Least, mostServers)
 	}
 	if c.Kit.Fixed && size != c.Kit.Default {
 		return 0, fmt.Errorf("the plan's parameter %s is %d, but the adapter now sets the size to %d; list sizes in its field Sizes instead, or delete the plan", serversParam, size, c.Kit.Default)

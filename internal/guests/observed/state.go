@@ -29,6 +29,8 @@ type Node interface {
 type State struct {
 	At     time.Duration  // in virtual time
 	Fields map[string]any // as encoding/json decodes them, with numbers as json.Number
+
+	Printed bool // the program has printed it, and may not print each change
 }
 
 // Decode reads the JSON object with which a text begins.

@@ -124,6 +124,7 @@ type Wait struct {
 type Kit struct {
 	Sizes   []int // the numbers of servers that the seeds choose from; may be nil
 	Default int   // that of a plan which names none
+	Least   int   // that the adapter supports
 	Fixed   bool  // the adapter sets that one, so that no other can run
 
 	NotTested string // a line on other sizes; may be ""

@@ -66,6 +66,7 @@ func (n *node) showState() {
 	case err != nil && text.cut:
 		err = fmt.Errorf("a line of state has more than %d bytes; print less, such as only the last index and term of a log", maxLine)
 	case err == nil && n.spec.State.Prefix != "":
+		state.Printed = true
 		err = state.Select(n.spec.State.Fields)
 	}
 	if err != nil {
