@@ -19,16 +19,21 @@ func only(all []faults.Entry, keep func(faults.Entry) bool) []faults.Entry {
 	return slices.DeleteFunc(append([]faults.Entry{}, all...), func(e faults.Entry) bool { return !keep(e) })
 }
 
+// named lists the nodes that a fault names.
+func named(f faults.Fault) (ids []sim.NodeID) {
+	faults.Rename(f, func(id sim.NodeID) sim.NodeID {
+		ids = append(ids, id)
+		return id
+	})
+	slices.Sort(ids)
+	return slices.Compact(ids)
+}
+
 // servers lists those that some faults name.
 func servers(all []faults.Entry) (ids []sim.NodeID) {
 	for _, e := range all {
-		faults.Rename(e.Fault, func(id sim.NodeID) sim.NodeID {
-			if id.IsServer() && !slices.Contains(ids, id) {
-				ids = append(ids, id)
-			}
-			return id
-		})
+		ids = append(ids, slices.DeleteFunc(named(e.Fault), func(id sim.NodeID) bool { return !id.IsServer() })...)
 	}
 	slices.Sort(ids)
-	return ids
+	return slices.Compact(ids)
 }

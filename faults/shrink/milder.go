@@ -1,6 +1,7 @@
 package shrink
 
 import (
+	"strings"
 	"time"
 
 	"distsim/faults"
@@ -27,10 +28,20 @@ func milder(e faults.Entry) []faults.Entry {
 		plain.Moment = faults.Moment{}
 		out = append(out, plain)
 	}
-	for _, f := range e.Fault.Weaker() {
+	for _, f := range append(onSingleClocks(e.Fault), e.Fault.Weaker()...) {
 		weaker := e
 		weaker.Fault = f
 		out = append(out, weaker)
 	}
 	return out
+}
+
+// onSingleClocks is a fault of several clocks, aimed at each of them alone.
+func onSingleClocks(f faults.Fault) (all []faults.Fault) {
+	if ids := named(f); len(ids) > 1 && strings.HasPrefix(string(f.Kind()), "clock_") {
+		for _, id := range ids {
+			all = append(all, faults.Retarget(f, faults.On(id)))
+		}
+	}
+	return all
 }
