@@ -174,6 +174,20 @@ func (p *Proc) finish() {
 // Returned reports whether the Proc's function has ended.
 func (p *Proc) Returned() bool { return p.ended }
 
+func (internals) Waiting(n Node) (call uint64, sleeps bool) {
+	if p, ok := n.(interface{ waiting() (uint64, bool) }); ok { // a node may embed its Proc
+		return p.waiting()
+	}
+	return 0, false
+}
+
+func (p *Proc) waiting() (call uint64, sleeps bool) {
+	if p == nil || p.Env == nil {
+		return 0, false
+	}
+	return p.awaiting, p.wants == wantsTime
+}
+
 // proceed runs the coroutine until it waits again.
 func (p *Proc) proceed() {
 	p.running = true

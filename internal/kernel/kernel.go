@@ -68,6 +68,9 @@ type World[Node any] interface {
 	// Observe sets a sim.Observer of steps and sends, unless the run has one. It does not see every record.
 	Observe(observer any)
 
+	// Waiting says what a Proc waits for: the number of its call, or 0, and whether it sleeps. Other nodes do neither.
+	Waiting(Node) (call uint64, sleeps bool)
+
 	// Direct takes the run from the scheduler. With unasked, the world's Chooser need not be asked about messages.
 	Direct(unasked bool) Director
 

@@ -11,7 +11,8 @@ import (
 // shrinkProgress speaks for a search that takes long.
 type shrinkProgress struct {
 	test        string
-	faults      int // that are left
+	faults      int  // that are left
+	ordering    bool // the plan so far has overrides, and only its steps could tell which of those are faults
 	now         func() time.Time
 	began, told time.Time
 }
@@ -21,8 +22,8 @@ func newShrinkProgress(test string, faults int, now func() time.Time) *shrinkPro
 	return &shrinkProgress{test: test, faults: faults, now: now, began: began, told: began}
 }
 
-func (p *shrinkProgress) better(plan faults.Plan, seen shrink.Seen, _ int) {
-	p.faults = (&shrink.Found{Plan: plan, Seen: seen}).Size().Faults
+func (p *shrinkProgress) better(plan faults.Plan, _ shrink.Seen, _ int) {
+	p.faults, p.ordering = len(plan.Faults), len(plan.Overrides) > 0
 }
 
 // line is for a search that has said nothing for a minute, or "".
@@ -32,5 +33,9 @@ func (p *shrinkProgress) line() string {
 		return ""
 	}
 	p.told = now
-	return fmt.Sprintf("simtest: %s: shrinking, with %s left so far (%v)\n", p.test, count(p.faults, "fault"), now.Sub(p.began).Round(time.Second))
+	what := "shrinking, with " + count(p.faults, "fault") + " left so far"
+	if p.ordering {
+		what = "shrinking the order of events"
+	}
+	return fmt.Sprintf("simtest: %s: %s (%v)\n", p.test, what, now.Sub(p.began).Round(time.Second))
 }

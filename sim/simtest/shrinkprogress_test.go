@@ -18,4 +18,9 @@ func TestLongSearchSpeaksOnceAMinute(t *testing.T) {
 			t.Errorf("at %v: got %q, want %q", now, got, want)
 		}
 	}
+	p.better(faults.Plan{Overrides: make([]faults.Override, 300)}, shrink.Seen{}, 0)
+	now = now.Add(time.Minute)
+	if got, want := p.line(), "simtest: TestKV/seed-6: shrinking the order of events (3m0s)\n"; got != want {
+		t.Errorf("with overrides: got %q, want %q", got, want)
+	}
 }

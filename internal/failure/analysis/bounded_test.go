@@ -35,7 +35,9 @@ func TestAnOverrunKeepsTheFailureAndSaysWhy(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	other := func(note string) bool { return !strings.Contains(note, "cut short: the runs are too slow") }
+	other := func(note string) bool {
+		return !strings.Contains(note, "cut short: the reruns took much more CPU time")
+	}
 	if notes := r.Unfinished.Notes; len(notes) != 2 || slices.ContainsFunc(notes, other) {
 		t.Errorf("got the notes %q, want that reason for the search and for the explanation", notes)
 	}

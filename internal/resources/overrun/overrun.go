@@ -111,7 +111,7 @@ func (g *Guard) Ends() bool {
 	switch {
 	case g.reason != "":
 	case g.now().After(g.end):
-		g.reason = "the runs are too slow, as with large states or messages"
+		g.reason = "the reruns took much more CPU time than the budget allows for"
 	case g.heap() > g.mostHeap:
 		g.reason = fmt.Sprintf("the process has grown by more than %d MB", mostHeap>>20)
 	}

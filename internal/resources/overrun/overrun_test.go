@@ -25,7 +25,7 @@ func TestRecordsEarnTheirTime(t *testing.T) {
 	if m.now = m.now.Add(time.Second + 1_000_000*perRecord()); g.Ends() {
 		t.Fatalf("it ends within its allowance: %s", g.Reason())
 	}
-	if m.now = m.now.Add(1); !g.Ends() || !strings.Contains(g.Reason(), "too slow") {
+	if m.now = m.now.Add(1); !g.Ends() || !strings.Contains(g.Reason(), "CPU time") {
 		t.Fatalf("it goes on, or has the reason %q", g.Reason())
 	}
 	if g.Count(1_000_000); !g.Ends() {

@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	"distsim/sim"
 )
@@ -61,6 +62,30 @@ func (c *Clocks) Effects(seq uint64) (nodes []sim.NodeID, end uint64) {
 			return nodes, end
 		}
 		nodes = append(nodes, next.Node)
+	}
+}
+
+// Jumps says which clocks the end of a fault sets: "the wall clock of c3 jumps back by 250ms"; "" if none.
+func (c *Clocks) Jumps(seq uint64) string {
+	_, end := c.Effects(seq)
+	var nodes []string
+	var by time.Duration // one fault moves all its clocks alike
+	for _, r := range c.trace.Records()[seq:end] {
+		if r.Due != 0 {
+			nodes, by = append(nodes, r.Node.String()), time.Duration(r.Due)
+		}
+	}
+	how := "forward by " + rounded(by)
+	if by < 0 {
+		how = "back by " + rounded(-by)
+	}
+	switch last := len(nodes) - 1; {
+	case last < 0:
+		return ""
+	case last == 0:
+		return "the wall clock of " + nodes[0] + " jumps " + how
+	default:
+		return "the wall clocks of " + strings.Join(nodes[:last], ", ") + " and " + nodes[last] + " jump " + how
 	}
 }
 

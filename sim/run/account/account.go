@@ -120,6 +120,7 @@ func Of(again func(faults.Plan, run.Options) (*run.Result, error), r *run.Result
 	if unread != "" {
 		a.Notes = append(a.Notes, unread)
 	}
+	x.dateHiddenSteps(a)
 	x.polish(a)
 	return a
 }

@@ -156,17 +156,19 @@ func TestEveryStepIsListedAndNamedInThePlan(t *testing.T) {
 }
 
 func TestOnlyFaultsThatMatterAreCounted(t *testing.T) {
+	schedule := "overrides:\n" + override("n2", 1, "latency: 3ms")
 	for _, c := range []struct {
 		name, plan string
 		want       int // beside the crash
 	}{
-		{"an ordinary latency", "overrides:\n" + override("n2", 1, "latency: 3ms"), 0},
+		{"an ordinary latency", schedule, 0},
 		{"a longer one", "overrides:\n" + override("n2", 1, "latency: 4ms"), 1},
 		{"the loss of a node's last message", "overrides:\n" + override("n3", 3, "lost: true"), 0},
 		{"that of an earlier one", "overrides:\n" + override("n3", 2, "lost: true"), 1},
-		{"a pause until the end", pause("n3", "15ms", "1s"), 0},
-		{"one between two steps", pause("n3", "15ms", "1ms"), 0},
-		{"one that delays a step", pause("n3", "15ms", "10ms"), 1},
+		{"a pause until the end", pause("n3", "15ms", "1s") + schedule, 0},
+		{"one between two steps", pause("n3", "15ms", "1ms") + schedule, 0},
+		{"one that delays a step", pause("n3", "15ms", "10ms") + schedule, 1},
+		{"any in a plain plan", pause("n3", "15ms", "1s"), 1},
 		{"one after the violation", pause("n3", "39.5ms", "1ms"), 0},
 	} {
 		s := system(ticker{})
@@ -184,6 +186,9 @@ func TestAStallShowsWhatRepeatsHoweverLongTheRun(t *testing.T) {
 		golden.InOrder(t, text, "These steps repeat", "71×", "n1 gets ack{Index:3 OK:false} from n2", "healthy servers", `n2: last=1, log=["v1"]; timers: none`)
 		if a.Whole() == writes {
 			t.Errorf("with ticks that write: %v, the account is whole: %v", writes, a.Whole())
+		}
+		if writes && strings.Contains(text, "in step 20") { // the last ones of the fault phase
+			t.Errorf("a note names a step that is not shown:\n%s", text)
 		}
 		if !writes {
 			golden.Compare(t, "account/stall.txt", []byte(text))

@@ -48,9 +48,15 @@ func (x *index) repeats(delivery *sim.Record) *sim.Record {
 	return nil
 }
 
+// ordersSteps reports whether a fault is a pause in a plan that fixes the order of events. Any other plan has no such
+// pauses, so each of its faults counts, as in its outline.
+func (x *index) ordersSteps(f story.Fault) bool {
+	return f.Kind == "pause" && len(x.result.Plan.Overrides) > 0
+}
+
 // silences reports whether a fault is a pause that only keeps nodes idle.
 func (x *index) silences(f story.Fault) bool {
-	return f.Kind == "pause" && !slices.ContainsFunc(f.Nodes, func(node sim.NodeID) bool { return x.holdsUp(f, node) })
+	return x.ordersSteps(f) && !slices.ContainsFunc(f.Nodes, func(node sim.NodeID) bool { return x.holdsUp(f, node) })
 }
 
 // holdsUp reports whether a pause delays something that a node then does, other than a timer of its first step that is no timeout.
@@ -72,7 +78,7 @@ func (x *index) holdsUp(f story.Fault, node sim.NodeID) bool {
 
 // continues reports whether one pause begins before another of the same nodes has let them take a step.
 func (x *index) continues(next, f story.Fault) bool {
-	if f.Kind != "pause" || next.Kind != "pause" || next.Struck.Fault <= f.Struck.Fault || !slices.Equal(next.Nodes, f.Nodes) {
+	if !x.ordersSteps(f) || next.Kind != "pause" || next.Struck.Fault <= f.Struck.Fault || !slices.Equal(next.Nodes, f.Nodes) {
 		return false
 	}
 	return f.Ended == 0 || next.Struck.Fault < f.Ended
@@ -108,8 +114,12 @@ type tally []string
 
 // countFaults lists those of the plan, and then the single events that none of them accounts for.
 func (x *index) countFaults() (t tally, records []uint64) {
+	until := x.last
+	if i := slices.IndexFunc(x.trace.Records()[:until], func(r sim.Record) bool { return r.Kind == sim.KindPhase && r.Text == "core" }); i >= 0 {
+		until = uint64(i) // later faults are those of the liveness check
+	}
 	for _, f := range x.faults {
-		if f.Struck.Fault <= x.last && x.shown(f) {
+		if f.Struck.Fault <= until && x.shown(f) {
 			t, records = append(t, strings.ReplaceAll(f.Kind, "_", " ")), append(records, f.Struck.Fault)
 		}
 	}

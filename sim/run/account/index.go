@@ -41,15 +41,19 @@ type index struct {
 }
 
 func newIndex(r *run.Result, f *run.Finding) *index {
+	told := *f
+	if isUnanswered(f) {
+		told.Seq = max(f.Seq, firstTimeout(r.Trace, f.Ops[0].Invoked))
+	}
 	x := &index{
-		result: r, finding: f, trace: r.Trace, steps: extent.Steps(r, f),
+		result: r, finding: f, trace: r.Trace, steps: extent.Steps(r, &told),
 		teller: story.New(r.Trace, r.Servers, r.Clients), clocks: wallclock.Of(r.Trace),
 		number: map[uint64]int{}, effects: map[uint64][]*sim.Record{}, outcome: map[uint64]*sim.Record{},
 		calls: map[sim.NodeID][]*sim.Record{}, pauses: map[sim.NodeID][]*sim.Record{}, lastTimer: map[sim.NodeID]uint64{},
 		views: map[uint64][]Change{}, view: map[sim.NodeID][]Change{}, overrides: map[sim.Identity]int64{},
 	}
 	x.faults = x.teller.Faults()
-	x.first, x.last = extent.Span(r, f)
+	x.first, x.last = extent.Span(r, &told)
 	x.end = x.last
 	if f.Verdict == checker.Stalled {
 		x.end = max(x.last, min(cmp.Or(f.Seq, r.Trace.Len), r.Trace.Len))
@@ -66,6 +70,26 @@ func newIndex(r *run.Result, f *run.Finding) *index {
 		x.overrides[o.ID] = o.Value
 	}
 	return x
+}
+
+// isUnanswered reports whether a checker rejects an operation that has no response.
+func isUnanswered(f *run.Finding) bool {
+	return f.Verdict == checker.Violated && len(f.Ops) > 0 && f.Ops[0].Returned == 0
+}
+
+// firstTimeout is the first timer of a client after an invocation, or else the last message that it gets; 0 if neither happens.
+// The steps up to it show what has become of the request.
+func firstTimeout(t *sim.Trace, invoked uint64) (seq uint64) {
+	for r := t.At(invoked); r != nil; r = t.At(r.Seq + 1) {
+		switch {
+		case r.Node != t.At(invoked).Node:
+		case r.Kind == sim.KindTimer:
+			return r.Seq
+		case r.Kind == sim.KindDeliver:
+			seq = r.Seq
+		}
+	}
+	return seq
 }
 
 func (x *index) add(r *sim.Record) {

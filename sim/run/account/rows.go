@@ -3,7 +3,9 @@ package account
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -87,7 +89,11 @@ func (x *index) faultRows(r *sim.Record) (rows []Row) {
 			rows = append(rows, event(r, "The pause of "+nodeList(f.Nodes)+" ends"))
 		case !stops(f):
 			began := phrase.Seconds(x.trace.At(f.Struck.Fault).At)
-			rows = append(rows, event(r, fmt.Sprintf("The %s fault of %s ends", strings.ReplaceAll(f.Kind, "_", " "), began)))
+			row := event(r, fmt.Sprintf("The %s fault of %s ends", strings.ReplaceAll(f.Kind, "_", " "), began))
+			if jumps := x.clocks.Jumps(r.Seq); jumps != "" {
+				row.Notes = []string{jumps}
+			}
+			rows = append(rows, row)
 		}
 	}
 	return rows
@@ -123,9 +129,22 @@ func (x *index) step(r *sim.Record) Row {
 	default:
 		row.Text = "gets " + x.message(r, read.Got) + " from " + peer(r)
 		row.Notes = x.journey(r)
+		if read.NoReply && x.lastReceiver(r) == r.Peer {
+			row.Notes = append(row.Notes, "not sent with env.Reply, so sim.Call still waits")
+		}
 	}
 	row.Notes = append(row.Notes, x.clock(r)...)
 	return row
+}
+
+// lastReceiver is that of the last message which the node of a step has sent before it.
+func (x *index) lastReceiver(step *sim.Record) sim.NodeID {
+	for _, r := range slices.Backward(x.trace.Records()[:step.Seq]) {
+		if r.Kind == sim.KindSend && r.Node == step.Node {
+			return r.Peer
+		}
+	}
+	return 0
 }
 
 // restart words a row whose changes compare a node with what it was before its crash.
@@ -145,7 +164,7 @@ func restart(row Row) Row {
 // longestText is how many characters of a log line, an operation or a message are shown.
 const longestText = 320
 
-// wake says why a Proc continues, as far as the trace tells a timeout from the end of a sleep.
+// wake says why a Proc continues, as far as a timeout can be told from the end of a sleep.
 func (x *index) wake(r *sim.Record) string {
 	set := x.trace.At(r.Cause)
 	if set == nil {
@@ -155,8 +174,8 @@ func (x *index) wake(r *sim.Record) string {
 		end := x.trace.At(f.Ended)
 		return end != nil && end.At == r.At && slices.Contains(f.Nodes, r.Node) && x.silences(f)
 	}
-	switch {
-	case x.timesOut(r):
+	switch read := x.values.Steps[r.Seq]; {
+	case read.Calling, x.timesOut(r) && !read.Slept:
 		return "wakes up after " + span(r.At-set.At) + " without a reply"
 	case slices.ContainsFunc(x.faults, hidden): // its time is that of a pause which no row shows
 		return "wakes up"
@@ -307,10 +326,44 @@ func (x *index) violation() Row {
 			row.Notes = []string{s.Note}
 		}
 	}
+	if isUnanswered(f) { // the steps go on after its invocation
+		row.AtNS = max(row.AtNS, int64(x.trace.At(x.end).At))
+	}
 	if clocks := x.clocks.AtEvent(row.Record, sim.Time(row.AtNS)); clocks != "" {
 		row.Notes = append(row.Notes, "clocks: "+nodenames.Of(x.trace).In(clocks))
 	}
 	return row
+}
+
+var stepInNote = regexp.MustCompile(`(in )?step (\d+)$`)
+
+// dateHiddenSteps has the notes of a stall give the time of a step that no row shows, in place of its number.
+func (x *index) dateHiddenSteps(a *Account) {
+	if a.Stall == nil {
+		return
+	}
+	hidden := map[string]sim.Time{}
+	shown := slices.DeleteFunc(slices.Concat(a.Rows, a.Stall.Rows), func(r Row) bool { return strings.HasSuffix(r.Text, "not shown") })
+	for seq, n := range x.number {
+		if !slices.ContainsFunc(shown, func(r Row) bool { return r.Step <= n && n <= max(r.Step, r.LastStep) }) {
+			hidden[strconv.Itoa(n)] = x.trace.At(seq).At
+		}
+	}
+	for _, row := range a.Stall.Rows {
+		for i, note := range row.Notes {
+			m := stepInNote.FindStringSubmatch(note)
+			if m == nil {
+				continue
+			}
+			if at, is := hidden[m[2]]; is {
+				words := "a step at "
+				if m[1] != "" {
+					words = "at "
+				}
+				row.Notes[i] = strings.TrimSuffix(note, m[0]) + words + phrase.Seconds(at)
+			}
+		}
+	}
 }
 
 // polish puts the names of nodes and times of day into the texts.

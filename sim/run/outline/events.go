@@ -72,6 +72,47 @@ func (b *builder) addOperations() {
 	}
 }
 
+// addLastGrant tells who got the lock last, and whether they released it, if the violation is that someone waits in vain.
+func (b *builder) addLastGrant() {
+	named := b.finding.Ops
+	if b.finding.Verdict != checker.Stalled && (len(named) == 0 || named[0].Outcome == history.OK) {
+		return
+	}
+	for _, r := range slices.Backward(b.trace.Records()[:b.last]) {
+		granted := strings.Contains(r.Text, ") -> granted")
+		if r.Kind != sim.KindReturn || !granted && !strings.HasSuffix(r.Text, ") -> released") || len(b.items()) > 0 && !b.mentionsItem(r.Text) {
+			continue
+		}
+		if i := slices.IndexFunc(b.result.Operations, func(op history.Op) bool { return op.Returned == r.Seq }); i >= 0 {
+			b.addStep(b.teller.Operation(b.result.Operations[i], b.last), ofSummary)
+		}
+		if granted {
+			return
+		}
+	}
+}
+
+// addDecision follows the message that violates an invariant back to the step that chose to send it, or to send the request
+// that it answers. In a protocol with a leader, the rows of the leaders say more.
+func (b *builder) addDecision() {
+	last := b.trace.At(b.end().Record)
+	if last.Kind != sim.KindDeliver || last.Peer == last.Node || len(b.finding.Ops) > 0 || b.finding.Verdict == checker.Stalled || b.hasLeader() {
+		return
+	}
+	sender := func(delivery *sim.Record) *sim.Record { return b.trace.At(b.trace.At(delivery.Cause).Cause) }
+	step := sender(last)
+	if step != nil && step.Kind == sim.KindDeliver && step.Peer == last.Node {
+		last, step = step, sender(step)
+	}
+	if step == nil || step.Kind == sim.KindBoot || slices.ContainsFunc(b.rows, func(r row) bool { return r.Record == last.Cause }) {
+		return
+	}
+	invokes := func(r sim.Record) bool { return r.Kind == sim.KindInvoke && r.Cause == step.Seq }
+	if !slices.ContainsFunc(b.trace.Records()[step.Seq:last.Seq], invokes) { // the operation has its own row
+		b.add(step.Seq, fmt.Sprintf("%v sends %s to %v", step.Node, b.typeOf(last), last.Node), b.occasion(step, b.message), ofState)
+	}
+}
+
 // sentBeforeCrash completes the note "via n1" of an operation whose response has outlived its sender; "" for any other row.
 func (b *builder) sentBeforeCrash(s story.Step) string {
 	r := b.trace.At(s.Record)

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"distsim/checker/story"
+	"distsim/faults"
 	"distsim/internal/planning/faultkind"
 	"distsim/sim"
 	"distsim/sim/run/internal/values"
@@ -16,16 +17,89 @@ import (
 // addFaults has a row for each needed fault, and rows for its effects.
 func (b *builder) addFaults() {
 	all := b.teller.Faults()
-	for _, record := range b.needs.records {
+	shown, others := b.sample()
+	for _, record := range shown {
 		i := slices.IndexFunc(all, func(f story.Fault) bool { return f.Struck.Fault == record })
 		if i < 0 {
-			b.addMishap(b.trace.At(record))
+			b.addMishap(b.trace.At(record), others[record])
 			continue
 		}
 		text, note := b.teller.Event(record, b.finding.Subject)
-		b.add(record, text, joined(b.skew(all[i]), note, b.dropped(all[i]), b.erased(all[i])), ofFault)
+		b.add(record, text, joined(b.skew(all[i]), note, b.prolonged(all[i]), b.dropped(all[i]), b.erased(all[i]), others[record]), ofFault)
 		b.addRestarts(all[i])
 		b.addDelayed(all[i])
+		b.addJumps(all[i])
+	}
+}
+
+// sample chooses the faults that get rows. Of too many, those are the last of each kind, or the last three if they restart
+// nodes. The earliest of them has a note about the others.
+func (b *builder) sample() (shown []uint64, others map[uint64]string) {
+	if len(b.needs.records) <= mostFaults {
+		return b.needs.records, nil
+	}
+	others = map[uint64]string{}
+	for rest := slices.Sorted(slices.Values(b.needs.records)); len(rest) > 0; {
+		kind := b.kindOf(rest[0])
+		alike := slices.DeleteFunc(slices.Clone(rest), func(record uint64) bool { return b.kindOf(record) != kind })
+		rest = slices.DeleteFunc(rest, func(record uint64) bool { return slices.Contains(alike, record) })
+		hidden := len(alike) - 1
+		if faultkind.Is(kind, faultkind.EndsWithRestart) {
+			hidden = max(len(alike)-3, 0)
+		}
+		shown = append(shown, alike[hidden:]...)
+		if hidden > 0 {
+			others[alike[hidden]] = fmt.Sprintf("after %d more of this kind since %s", hidden, phrase.Seconds(b.trace.At(alike[0]).At))
+		}
+	}
+	return shown, others
+}
+
+// kindOf is that of the fault at a record. Of a single message or sync, it says what has happened to that.
+func (b *builder) kindOf(record uint64) string {
+	if i := slices.IndexFunc(b.trace.Struck, func(f sim.Struck) bool { return f.Fault == record }); i >= 0 {
+		return b.trace.Struck[i].Kind
+	}
+	decides := b.decides(record)
+	overridden := func(p sim.Purpose) bool {
+		return slices.ContainsFunc(b.result.Plan.Overrides, func(o faults.Override) bool { return o.ID.Purpose == p && o.Value > 0 && decides(o) })
+	}
+	switch r := b.trace.At(record); {
+	case r.Kind == sim.KindSync:
+		return "slow or faulty"
+	case r.Fate.Gone():
+		return "lost"
+	case overridden(sim.ForDuplicate):
+		return "duplicated"
+	case overridden(sim.ForCorrupt):
+		return "corrupted"
+	}
+	return "late"
+}
+
+// prolonged says until when further pauses, which have no rows, keep the node of a pause from running.
+func (b *builder) prolonged(f story.Fault) string {
+	if f.Kind != "pause" || !b.needs.pinned || f.Ended == 0 || f.Ended > b.last {
+		return ""
+	}
+	for _, r := range b.trace.Records()[f.Struck.Fault:b.last] {
+		if r.Kind == sim.KindResume && slices.Contains(f.Nodes, r.Node) {
+			if r.At > b.trace.At(f.Ended).At {
+				return "further pauses last until " + phrase.Seconds(r.At)
+			}
+			break
+		}
+	}
+	return ""
+}
+
+// addJumps has a row for the end of a fault, if that sets clocks.
+func (b *builder) addJumps(f story.Fault) {
+	if f.Ended == 0 || f.Ended > b.last {
+		return
+	}
+	if text := b.clocks.Jumps(f.Ended); text != "" {
+		b.add(f.Ended, strings.ToUpper(text[:1])+text[1:], "the fault of "+phrase.Seconds(b.trace.At(f.Struck.Fault).At)+" ends", ofEffect)
 	}
 }
 
@@ -45,9 +119,10 @@ func (b *builder) dropped(f story.Fault) string {
 	var lost []string
 	for _, r := range b.during(f) {
 		walled := func(w sim.Wall) bool { return w.Began == f.Struck.Fault && w.Covers(r.From(), r.To()) }
+		involved := len(f.Nodes) == 0 || slices.Contains(f.Nodes, r.From()) || slices.Contains(f.Nodes, r.To())
 		switch {
 		case r.Kind != sim.KindSend && r.Kind != sim.KindMiss:
-		case r.Fate == sim.Cut && slices.ContainsFunc(b.trace.Walls, walled), r.Fate == sim.Lost && f.Kind == "loss":
+		case r.Fate == sim.Cut && slices.ContainsFunc(b.trace.Walls, walled), r.Fate == sim.Lost && f.Kind == "loss" && involved:
 			lost = append(lost, fmt.Sprintf("%s from %v to %v", b.typeOf(&r), r.From(), r.To()))
 		}
 	}
@@ -57,10 +132,10 @@ func (b *builder) dropped(f story.Fault) string {
 	return "drops " + strings.Join(lost, " and ")
 }
 
-// crashes are those that a fault begins with.
+// crashes are those that a fault begins with. Another fault may begin at the same instant.
 func (b *builder) crashes(f story.Fault) (all []*sim.Record) {
 	began := b.trace.At(f.Struck.Fault)
-	for r := began; r != nil && r.At == began.At; r = b.trace.At(r.Seq + 1) {
+	for r := b.trace.At(began.Seq + 1); r != nil && r.At == began.At && r.Kind != sim.KindFault; r = b.trace.At(r.Seq + 1) {
 		if r.Kind == sim.KindCrash && slices.Contains(f.Nodes, r.Node) {
 			all = append(all, r)
 		}
@@ -133,7 +208,11 @@ func (b *builder) addDelayed(f story.Fault) {
 }
 
 func (b *builder) addDelivery(r *sim.Record, rank rank) {
-	b.add(r.Seq, fmt.Sprintf("%v gets %s from %v", r.Node, b.message(r), r.Peer), joined(b.journey(r), b.changes(r)), rank)
+	b.add(r.Seq, b.gets(r), joined(b.journey(r), b.changes(r)), rank)
+}
+
+func (b *builder) gets(r *sim.Record) string {
+	return fmt.Sprintf("%v gets %s from %v", r.Node, b.message(r), r.Peer)
 }
 
 // journey says when a late or duplicated message was sent; "" for any other.
@@ -141,29 +220,28 @@ func (b *builder) journey(delivery *sim.Record) string {
 	switch send := b.trace.At(delivery.Cause); {
 	case send.Copy != 0:
 		return "a duplicate, sent at " + phrase.Seconds(send.At)
-	case b.teller.Belated(delivery.Seq) || slices.Contains(b.needs.records, send.Seq):
+	case slices.Contains(b.needs.records, send.Seq):
+		return b.kindOf(send.Seq) + ", sent at " + phrase.Seconds(send.At)
+	case b.teller.Belated(delivery.Seq):
 		return "late, sent at " + phrase.Seconds(send.At)
 	}
 	return ""
 }
 
-// addMishap tells what an override has done to one message or sync.
-func (b *builder) addMishap(r *sim.Record) {
+// addMishap tells what an override has done to one message or sync. The note may be empty.
+func (b *builder) addMishap(r *sim.Record, note string) {
+	kind := b.kindOf(r.Seq)
 	if r.Kind == sim.KindSync {
-		b.add(r.Seq, fmt.Sprintf("%v's sync of %q is slow or faulty", r.Node, b.trace.NameOf(&r.Core)), "", ofFault)
+		b.add(r.Seq, fmt.Sprintf("%v's sync of %q is %s", r.Node, b.trace.NameOf(&r.Core), kind), note, ofFault)
 		return
 	}
 	for _, later := range b.trace.Records()[r.Seq:max(r.Seq, b.last)] {
 		if later.Kind == sim.KindDeliver && later.Cause == r.Seq && later.Seq != b.end().Record {
-			b.addDelivery(&later, ofFault)
+			b.add(later.Seq, b.gets(&later), joined(b.journey(&later), b.changes(&later), note), ofFault)
 			return
 		}
 	}
-	fate := "is late"
-	if r.Fate.Gone() {
-		fate = "is lost"
-	}
-	b.add(r.Seq, fmt.Sprintf("%v's %s to %v %s", r.Node, b.message(r), r.Peer, fate), "", ofFault)
+	b.add(r.Seq, fmt.Sprintf("%v's %s to %v is %s", r.Node, b.message(r), r.Peer, kind), note, ofFault)
 }
 
 func (b *builder) typeOf(r *sim.Record) string {
@@ -193,7 +271,7 @@ func (b *builder) skew(f story.Fault) string {
 	return b.clocks.Read(f.Nodes[0], end, b.trace.At(f.Struck.Fault).At).Label()
 }
 
-// clocksAt has the clocks at a step, if the outline names a clock fault: those that it makes wrong, and those of the violation.
+// clocksAt has the clocks at a step, if a clock fault of the outline still makes any wrong: those of the fault, and those of the violation.
 func (b *builder) clocksAt(s story.Step) string {
 	const most = 4
 	var nodes []sim.NodeID
@@ -202,7 +280,8 @@ func (b *builder) clocksAt(s story.Step) string {
 			nodes = append(nodes, f.Nodes...)
 		}
 	}
-	if len(nodes) == 0 {
+	wrong := func(node sim.NodeID) bool { return !b.clocks.Read(node, s.Record, sim.Time(s.AtNS)).Exact() }
+	if !slices.ContainsFunc(nodes, wrong) {
 		return ""
 	}
 	var readings []string

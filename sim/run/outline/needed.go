@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"distsim/checker/story"
 	"distsim/faults"
@@ -18,7 +19,7 @@ import (
 const (
 	defaultBudget = 150_000
 	runWork       = 200 // of a rerun beside its records
-	mostFaults    = 8   // that an outline names
+	mostFaults    = 8   // that an outline names one by one
 	mostTwins     = 3
 )
 
@@ -59,17 +60,17 @@ func (b *builder) test(o Options) needs {
 		return n
 	}
 	if n.pinned {
-		all = b.shownCauses(all)
-	}
-	n.count = len(all)
-	if n.pinned && n.count > mostFaults {
-		n.tested = true
-		return n
+		var shown []uint64
+		all, shown = b.shownCauses(all)
+		if len(all) > mostFaults {
+			n.records, n.count, n.tested = shown, len(shown), true
+			return n
+		}
 	}
 	t := &tester{builder: b, all: all, judge: reduce.NewJudge(b.subject, b.result, b.finding.Property), o: o}
 	needed, complete := t.least()
 	n.count = len(needed)
-	if n.count > mostFaults || slices.ContainsFunc(needed, func(c cause) bool { return c.record == 0 }) {
+	if n.count > mostFaults && !complete || slices.ContainsFunc(needed, func(c cause) bool { return c.record == 0 }) {
 		return n
 	}
 	for _, c := range needed {
@@ -110,11 +111,17 @@ func (b *builder) causes(planned map[uint64]bool) (all []cause) {
 	return all
 }
 
-// shownCauses are those that the steps of a pinned schedule show. The others only keep nodes idle.
-func (b *builder) shownCauses(entries []cause) (all []cause) {
+// shownCauses are those that the steps of a pinned schedule show. The others only keep nodes idle. The records are of all
+// faults that the steps count, also if the plan cannot do without them.
+func (b *builder) shownCauses(entries []cause) (all []cause, records []uint64) {
 	steps := account.Of(b.subject.Run, b.result, b.finding.Property)
 	if steps == nil {
-		return entries
+		for _, c := range entries {
+			if c.record != 0 {
+				records = append(records, c.record)
+			}
+		}
+		return entries, records
 	}
 	for _, record := range steps.FaultRecords {
 		if i := slices.IndexFunc(entries, func(c cause) bool { return c.record == record }); i >= 0 {
@@ -124,7 +131,7 @@ func (b *builder) shownCauses(entries []cause) (all []cause) {
 		}
 	}
 	slices.SortFunc(all, func(x, y cause) int { return cmp.Compare(x.record, y.record) })
-	return all
+	return all, steps.FaultRecords
 }
 
 // decides returns a test for the overrides of the message or sync of a record.
@@ -210,10 +217,14 @@ func (t *tester) twins(needed []cause) (all []*sim.Trace) {
 
 // sentence says what was tested, and what was not.
 func (n needs) sentence() string {
-	if n.lossy && n.tested && !n.pinned {
-		return n.result() + " The network also loses messages by chance."
+	text := n.result()
+	if len(n.records) > mostFaults {
+		text = strings.Replace(text, " (!)", "", 1) + " The outline has the last of each kind (!)."
 	}
-	return n.result()
+	if n.lossy && n.tested && !n.pinned {
+		text += " The network also loses messages by chance."
+	}
+	return text
 }
 
 func (n needs) result() string {
@@ -234,10 +245,10 @@ func (n needs) result() string {
 		return "The plan has no faults."
 	case !n.tested:
 		return "Not tested: which faults this needs. Those shown are a guess."
-	case n.count > mostFaults:
-		return fmt.Sprintf("Not tested: %d faults fix the order of events. The steps show them.", n.count)
+	case n.pinned && n.count > mostFaults:
+		return fmt.Sprintf("Not tested: which of the %d faults this needs.", n.count)
 	case n.pinned && n.count == 0:
-		return "Not tested: the plan fixes the order of events. The steps show it."
+		return "Not tested: the plan fixes the order of events."
 	case n.pinned && !n.each:
 		return "Not tested: which of the faults (!) this needs. The plan also fixes the order of events."
 	case n.pinned && n.count == 1:

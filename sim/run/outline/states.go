@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"distsim/checker/explain"
@@ -45,7 +46,7 @@ func (b *builder) readValues() {
 	}
 }
 
-// changesOf are those of a step's View, or else of its node's fields, without hashes and times.
+// changesOf are those of a step's View, or else of its node's fields, without hashes, and without times unless they go back.
 func (b *builder) changesOf(r *sim.Record) (all []values.Change) {
 	for _, f := range r.Fields {
 		if was := b.shownBefore(r, f.Name); was != f.Value() {
@@ -55,7 +56,16 @@ func (b *builder) changesOf(r *sim.Record) (all []values.Change) {
 	if len(r.Fields) == 0 {
 		all = slices.Clone(b.values.Steps[r.Seq].Changes)
 	}
-	return slices.DeleteFunc(all, func(c values.Change) bool { return opaque.MatchString(c.From+" "+c.To) || opaque.MatchString(c.To) })
+	return slices.DeleteFunc(all, func(c values.Change) bool {
+		return (opaque.MatchString(c.From+" "+c.To) || opaque.MatchString(c.To)) && !goesBack(c)
+	})
+}
+
+// goesBack reports whether a large number has decreased by so little that it is no hash, but a time or a counter.
+func goesBack(c values.Change) bool {
+	from, err1 := strconv.ParseInt(c.From, 10, 64)
+	to, err2 := strconv.ParseInt(c.To, 10, 64)
+	return err1 == nil && err2 == nil && from-from/10_000 < to && to < from
 }
 
 // shownBefore is the value of a field in a node's View before a record.
@@ -89,21 +99,22 @@ func listed(all []values.Change, text func(values.Change) string) string {
 
 // addChange has a row for some changes of a step, with what began it.
 func (b *builder) addChange(r *sim.Record, all []values.Change, rank rank) {
-	occasion := ""
+	if len(all) > 0 {
+		b.add(r.Seq, fmt.Sprintf("%v: %s", r.Node, listed(all, values.Change.String)), b.occasion(r, b.typeOf), rank)
+	}
+}
+
+// occasion says what began a step, with some words for its message.
+func (b *builder) occasion(r *sim.Record, message func(*sim.Record) string) string {
 	switch {
 	case r.Kind == sim.KindBoot:
-		occasion = "at its restart"
-	case r.Kind == sim.KindTimer:
-		occasion = "on timer " + b.typeOf(r)
+		return "at its restart"
+	case r.Kind == sim.KindTimer && b.trace.NameOf(&r.Core) != "sim.wake":
+		return "on timer " + message(r)
 	case r.Kind == sim.KindDeliver && r.Peer != r.Node:
-		occasion = fmt.Sprintf("on %s from %v", b.typeOf(r), r.Peer)
+		return fmt.Sprintf("on %s from %v", message(r), r.Peer)
 	}
-	if i, is := slices.BinarySearch(b.numbered, r.Seq); is {
-		occasion = strings.TrimPrefix(fmt.Sprintf("%s, step %d", occasion, i+1), ", ")
-	}
-	if len(all) > 0 {
-		b.add(r.Seq, fmt.Sprintf("%v: %s", r.Node, listed(all, values.Change.String)), occasion, rank)
-	}
+	return ""
 }
 
 // addStates tells the changes of state that bear on the violation.

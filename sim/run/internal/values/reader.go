@@ -35,6 +35,10 @@ type Step struct {
 	Changes []Change // of a restart: from before the crash
 	State   []Change // each field as if it had been added
 	Timers  []string // that are set, with State
+
+	Slept   bool // the node is a Proc that was in Sleep
+	Calling bool // or in Call
+	NoReply bool // and is still in that call after the step
 }
 
 // A Reader is a sim.Observer.
@@ -49,6 +53,9 @@ type Reader struct {
 
 	seq  uint64 // of the running step; 0: it is not wanted
 	step Step
+
+	handler sim.Node // of that step
+	call    uint64   // for which it was waiting; 0: none
 }
 
 // node is an incarnation.
@@ -108,6 +115,11 @@ func (r *Reader) BeginStep(seq uint64, handler sim.Node, m sim.Message) bool {
 		n.state = nil
 	}
 	r.seq, r.step = seq, Step{Got: payload(m)}
+	r.handler, r.call = handler, 0
+	if !boots {
+		r.call, r.step.Slept = r.world.Internals().Waiting(handler)
+		r.step.Calling = r.call != 0
+	}
 	r.Result.Steps[seq] = r.step // in case it panics
 	return true
 }
@@ -126,6 +138,10 @@ func (r *Reader) EndStep(completed bool) {
 	}
 	if completed {
 		r.compare(r.nodes[r.latest.Node])
+	}
+	if r.call != 0 {
+		call, _ := r.world.Internals().Waiting(r.handler)
+		r.step.NoReply = completed && call == r.call
 	}
 	r.Result.Steps[r.seq] = r.step
 	r.seq = 0
