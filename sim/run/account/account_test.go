@@ -187,13 +187,16 @@ func TestAStallShowsWhatRepeatsHoweverLongTheRun(t *testing.T) {
 		if a.Whole() == writes {
 			t.Errorf("with ticks that write: %v, the account is whole: %v", writes, a.Whole())
 		}
-		if writes && strings.Contains(text, "in step 20") { // the last ones of the fault phase
-			t.Errorf("a note names a step that is not shown:\n%s", text)
-		}
 		if !writes {
 			golden.Compare(t, "account/stall.txt", []byte(text))
 		}
 	}
+}
+
+func TestANoteGivesTheTimeOfAStepThatIsNotShown(t *testing.T) {
+	s := system(ticker{left: 200, writes: true})
+	a := account.Of(s.Run, runPlan(t, s, "faults: []\noverrides:\n"+override("n2", 1, "latency: 35ms")), faults.ProgressProperty)
+	golden.InOrder(t, a.Text(200), `n2 gets put{Index:1 Value:"v1"} from n1 (sent at 0.010s; late: took 35ms; overtaken by a step at 0.02`)
 }
 
 func TestFieldsOfAnotherRunAreNotShown(t *testing.T) {
