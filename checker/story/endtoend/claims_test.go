@@ -160,8 +160,8 @@ var detailClaims = []claim{
 		})
 		return r.Kind == sim.KindDeliver && early >= 0 && early < time.Millisecond && (before != nil) == (m[1] == "duplicate")
 	}),
-	says(`(?:^|; )on (\S+) from NODE`, func(o *oracle, r *sim.Record, m []string) bool {
-		return r.Kind == sim.KindDeliver && r.Peer.String() == m[2] && o.isOfType(r, strings.Split(m[1], "[")[0])
+	says(`(?:^|; )on (\w+)\S* from NODE`, func(o *oracle, r *sim.Record, m []string) bool {
+		return r.Kind == sim.KindDeliver && r.Peer.String() == m[2] && o.isOfType(r, m[1])
 	}),
 	says(`(?:^|; |, )([\w.]+) \w+ → (\w+)(?:$|[,;])`, func(_ *oracle, r *sim.Record, m []string) bool {
 		named := func(f sim.Field) bool { return strings.HasSuffix("."+f.Name, "."+m[1]) }
@@ -236,6 +236,18 @@ var sentences = []claim{
 	says(`^NODE: (.*)$`, func(_ *oracle, r *sim.Record, m []string) bool { return r.Node.String() == m[1] && shows(r, m[2]) }),
 	says(`^NODE gets (\w+).* from NODE$`, func(o *oracle, r *sim.Record, m []string) bool {
 		return r.Kind == sim.KindDeliver && r.Node.String() == m[1] && r.Peer.String() == m[3] && o.isOfType(r, m[2])
+	}),
+	says(`^NODE sends (\w+) to NODE$`, func(o *oracle, r *sim.Record, m []string) bool {
+		return r.Node.String() == m[1] && o.find(func(x *sim.Record) bool {
+			return x.Kind == sim.KindSend && x.Cause == r.Seq && x.Peer.String() == m[3] && o.isOfType(x, m[2])
+		}) != nil
+	}),
+	says(`^The wall clocks? of NODES jumps? (back|forward) by (\S+)$`, func(o *oracle, r *sim.Record, m []string) bool {
+		return r.Kind == sim.KindHeal && all(m[1], func(node string) bool {
+			return o.find(func(x *sim.Record) bool {
+				return x.Kind == sim.KindClock && x.At == r.At && x.Node.String() == node && (x.Due < 0) == (m[2] == "back") && about(m[3], max(x.Due, -x.Due))
+			}) != nil
+		})
 	}),
 	says(`^NODE drops (.*) from its (\S+)$`, func(_ *oracle, r *sim.Record, m []string) bool {
 		return r.Node.String() == m[1] && slices.ContainsFunc(r.Fields, func(f sim.Field) bool { return f.Name == m[3] && !strings.Contains(f.Value(), m[2]) })
