@@ -156,17 +156,19 @@ func TestEveryStepIsListedAndNamedInThePlan(t *testing.T) {
 }
 
 func TestOnlyFaultsThatMatterAreCounted(t *testing.T) {
+	schedule := "overrides:\n" + override("n2", 1, "latency: 3ms")
 	for _, c := range []struct {
 		name, plan string
 		want       int // beside the crash
 	}{
-		{"an ordinary latency", "overrides:\n" + override("n2", 1, "latency: 3ms"), 0},
+		{"an ordinary latency", schedule, 0},
 		{"a longer one", "overrides:\n" + override("n2", 1, "latency: 4ms"), 1},
 		{"the loss of a node's last message", "overrides:\n" + override("n3", 3, "lost: true"), 0},
 		{"that of an earlier one", "overrides:\n" + override("n3", 2, "lost: true"), 1},
-		{"a pause until the end", pause("n3", "15ms", "1s"), 0},
-		{"one between two steps", pause("n3", "15ms", "1ms"), 0},
-		{"one that delays a step", pause("n3", "15ms", "10ms"), 1},
+		{"a pause until the end", pause("n3", "15ms", "1s") + schedule, 0},
+		{"one between two steps", pause("n3", "15ms", "1ms") + schedule, 0},
+		{"one that delays a step", pause("n3", "15ms", "10ms") + schedule, 1},
+		{"any in a plain plan", pause("n3", "15ms", "1s"), 1},
 		{"one after the violation", pause("n3", "39.5ms", "1ms"), 0},
 	} {
 		s := system(ticker{})
@@ -189,6 +191,12 @@ func TestAStallShowsWhatRepeatsHoweverLongTheRun(t *testing.T) {
 			golden.Compare(t, "account/stall.txt", []byte(text))
 		}
 	}
+}
+
+func TestANoteGivesTheTimeOfAStepThatIsNotShown(t *testing.T) {
+	s := system(ticker{left: 200, writes: true})
+	a := account.Of(s.Run, runPlan(t, s, "faults: []\noverrides:\n"+override("n2", 1, "latency: 35ms")), faults.ProgressProperty)
+	golden.InOrder(t, a.Text(200), `n2 gets put{Index:1 Value:"v1"} from n1 (sent at 0.010s; late: took 35ms; overtaken by a step at 0.02`)
 }
 
 func TestFieldsOfAnotherRunAreNotShown(t *testing.T) {
