@@ -62,6 +62,8 @@ func (t *Teller) trigger(r *sim.Record) string {
 	switch {
 	case r.Kind == sim.KindDeliver:
 		return t.said(r)
+	case r.Kind == sim.KindBoot && r.Inc > 1 && r.Node.IsClient() && slices.Contains([]string{"audit", "setup"}, t.trace.NodeNames[r.Node]):
+		return "the " + r.Node.String() + " tries again"
 	case r.Kind == sim.KindBoot && r.Inc > 1:
 		return r.Node.String() + " restarts"
 	}

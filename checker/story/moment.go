@@ -15,6 +15,7 @@ import (
 	"distsim/internal/planning/faultkind"
 	"distsim/sim"
 	"distsim/sim/history"
+	"distsim/sim/history/ops"
 	"distsim/sim/transcript/phrase"
 )
 
@@ -187,11 +188,11 @@ func (t *Teller) operation(op history.Op) moment {
 	case history.Failed:
 		m.text += "fails"
 	default:
-		m.seq, m.text = op.Invoked, m.text+unsettled(op)
+		m.seq, m.text = op.Invoked, m.text+cmp.Or(t.answeredInVain(op), unsettled(op))
 	}
 	m.text = cmp.Or(transaction(op), m.text)
 	if t.guests && op.Note != "" { // the error of guest.Do
-		m.text = strings.Replace(m.text, "gets no response", "has an unknown outcome", 1) + ": " + words.Quote(op.Note, 200)
+		m.text = strings.Replace(m.text, noResponse, "has an unknown outcome", 1) + ": " + words.Quote(op.Note, 200)
 	}
 	if by := t.answeredBy(op); by != 0 {
 		m.from, m.to, m.note = by, client, cmp.Or(t.replies(op), "via "+t.withRole(by, t.sentAt(op)))
@@ -219,7 +220,35 @@ func unsettled(op history.Op) string {
 	if response, _, _ := strings.Cut(op.Note, ":"); strings.HasPrefix(response, "error ") || strings.HasSuffix(response, "malformed response") {
 		return "gets " + plain(response) + ", so its outcome is unknown"
 	}
-	return "gets no response"
+	return noResponse
+}
+
+const noResponse = "gets no response"
+
+// answeredInVain is what an operation of unknown outcome got if servers have responded to it; "" if none has.
+func (t *Teller) answeredInVain(op history.Op) string {
+	if t.guests || unsettled(op) != noResponse || t.trace.At(op.Invoked) == nil {
+		return ""
+	}
+	responses, took := 0, time.Duration(0)
+	for _, r := range t.trace.Records()[op.Invoked:] {
+		if r.Node != sim.Client(op.ID.Client) {
+			continue
+		}
+		took = time.Duration(r.At) - op.InvokedAt
+		if r.Kind == sim.KindCrash || r.Kind == sim.KindReturn && r.K == t.trace.At(op.Invoked).K {
+			break
+		}
+		responses += boolean(r.Kind == sim.KindDeliver && r.Peer.IsServer())
+	}
+	lock, _ := op.Input.(ops.Lock)
+	switch {
+	case responses == 0:
+		return ""
+	case lock.Kind == ops.Acquire && lock.Wait > 0 && took >= lock.Wait:
+		return fmt.Sprintf("does not get the lock within %v", lock.Wait)
+	}
+	return "gets " + phrase.Count(responses, "response", "responses") + ", but no result"
 }
 
 // output is an operation's answer as a model describes it, or as the trace has it. A checker may have simplified op.Output.

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"distsim/sim"
@@ -69,11 +70,15 @@ type serverEvent struct {
 	name       int32
 }
 
+func isServerEvent(r *sim.Record) bool {
+	return r.Node.IsServer() && (r.Kind == sim.KindTimer || r.Kind == sim.KindDeliver && r.Peer.IsServer())
+}
+
 // serverEvents counts the events of a round.
 func (t *Teller) serverEvents(from, to sim.Time) map[serverEvent]int {
 	counts := map[serverEvent]int{}
 	for _, r := range t.between(from, to) {
-		if r.Node.IsServer() && (r.Kind == sim.KindTimer || r.Kind == sim.KindDeliver && r.Peer.IsServer()) {
+		if isServerEvent(&r) {
 			counts[serverEvent{r.Node, r.Peer, r.Type}]++
 		}
 	}
@@ -114,4 +119,85 @@ func (t *Teller) failedElections(until uint64) []moment {
 	}
 	out[0].note = fmt.Sprintf("the first of %d elections without a winner", len(starts))
 	return out
+}
+
+// A cycle without a lasso is told if it has at least fewestRounds, each of at most longestRound steps.
+const (
+	fewestRounds = 4
+	longestRound = 500
+)
+
+// repetition tells what the servers do over and over until a violation. It describes the trace, and proves nothing about
+// the future. Unless explains is set, a cycle in which no server changes its role or term is routine, and is left out.
+func (t *Teller) repetition(v sim.Violation, explains bool) []moment {
+	steps, n := repeating(t.undisturbed(v))
+	if n == 0 || v.At-steps[len(steps)-1].At > steps[n].At-steps[0].At { // or it has ended
+		if explains {
+			return t.failedElections(v.Seq)
+		}
+		return nil
+	}
+	var kinds []string
+	for _, r := range steps[:n] {
+		kind := "message " + t.typeOf(r)
+		if r.Kind == sim.KindTimer {
+			kind = "timer " + t.typeOf(r)
+		}
+		if !slices.Contains(kinds, kind) {
+			kinds = append(kinds, kind)
+		}
+	}
+	again := moment{
+		seq: steps[n].Seq, weight: nextFault,
+		text: "the servers repeat the same steps every " + span(time.Duration(steps[n].At-steps[0].At)),
+		note: fmt.Sprintf("%d rounds until the end: %s", len(steps)/n, strings.Join(kinds, ", ")),
+	}
+	first := t.round(t.trace.Records()[steps[0].Seq-1 : again.seq-1])
+	switch {
+	case len(first) > 0 && first[0].weight == named:
+		again.weight = named
+		return append(first[:min(len(first), roundsShown)], again)
+	case explains:
+		return []moment{again}
+	}
+	return nil
+}
+
+// undisturbed returns the timers of servers and the messages between them, from the last fault up to a violation.
+// Only before a liveness violation may operations end meanwhile. Guests have no such steps.
+func (t *Teller) undisturbed(v sim.Violation) (steps []*sim.Record) {
+	for r := t.trace.At(v.Seq); r != nil && !t.guests; r = t.trace.At(r.Seq - 1) {
+		if r.Kind == sim.KindFault || r.Kind == sim.KindHeal || r.Kind == sim.KindReturn && !v.Stalled {
+			break
+		}
+		if isServerEvent(r) {
+			steps = append(steps, r)
+		}
+	}
+	slices.Reverse(steps)
+	return steps
+}
+
+// repeating returns the longest end of some steps in which each recurs after n steps and the same time. n is 0 if there is none.
+func repeating(steps []*sim.Record) (end []*sim.Record, n int) {
+	for length := 1; length <= min(longestRound, len(steps)/fewestRounds); length++ {
+		last := len(steps) - 1 - length
+		period := steps[last+length].At - steps[last].At
+		recurs := func(i int) bool {
+			a, b := steps[i], steps[i+length]
+			return b.At-a.At == period && a.Node == b.Node && a.Peer == b.Peer && a.Type == b.Type
+		}
+		before := len(steps) - len(end) - 1 // a longer end includes this step
+		if period == 0 || before < 0 || !recurs(min(before, last)) {
+			continue
+		}
+		first := last + 1
+		for first > 0 && recurs(first-1) {
+			first--
+		}
+		if found := steps[first:]; len(found) > len(end) && len(found) >= fewestRounds*length {
+			end, n = found, length
+		}
+	}
+	return end, n
 }

@@ -21,7 +21,7 @@ func (t *Teller) Stall(v sim.Violation, lasso *sim.Lasso) *Story {
 	switch {
 	case lasso == nil:
 		short = "no operation completes in time"
-		moments, end.at = append(t.stuck(v.Seq), t.failedElections(v.Seq)...), v.At
+		moments, end.at = append(t.stuck(v.Seq), t.repetition(v, true)...), v.At
 	case lasso.Still:
 		moments = t.stuck(lasso.FromSeq)
 		end.seq, end.text = lasso.FromSeq, "nothing will ever happen again: no message is in flight, and no timer is set"

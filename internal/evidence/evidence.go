@@ -119,6 +119,8 @@ type Shortcuts struct {
 	NoProof        bool          // a run that stalls ends there, without the search for a lasso
 	Hang           time.Duration // if positive, it bounds the CPU time of a step of any guest
 
+	AllHealthy bool // the liveness check stops no server
+
 	Uncached bool // the run does not even take the shortcut of all others, which is the cache of boots
 	Messages bool // nor does it trust nodes to leave the messages alone that they share
 
@@ -131,3 +133,6 @@ type Assertions interface {
 	// TakeBack reports whether one has failed since the last call, and clears the test's flag.
 	TakeBack() bool
 }
+
+// StormProperty is violated by a run whose messages multiply.
+const StormProperty = "message-storm"

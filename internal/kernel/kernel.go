@@ -44,6 +44,9 @@ type World[Node any] interface {
 	// Route sets what sim.Env.Via returns during an operation of a client.
 	Route(client uint32, operation int, server uint32)
 
+	// Pending counts the events of nodes that are queued, such as messages in flight and timers. Scheduled faults do not count.
+	Pending() int
+
 	// StopAfter stops the world after so many events, even if the last is no step of a node.
 	StopAfter(event uint64)
 

@@ -592,4 +592,9 @@ const (
 	//  - before: tries only those
 	//  - since: also tries one in which [a leader returns](faults.md#random-schedules) and gets replies from its earlier term
 	ReturningLeaders Rule = 7
+
+	// MessageStorms: a run of handlers whose messages multiply
+	//  - before: goes on until 16 million events are pending
+	//  - since: [violates `message-storm`](debugging.md#a-message-storm) once more than a million are
+	MessageStorms Rule = 7
 )

@@ -29,6 +29,7 @@ type guard struct {
 	limited  bool   // there were more
 	work     uint64 // at which the run ends, in place of records; 0: there is no such limit
 	pulse    *pulse // what a watchdog looks at
+	storm    stormWatch
 
 	exceptions int // of guests, that have their records
 
@@ -44,6 +45,7 @@ func (g *guard) Check(w *sim.World, node sim.NodeID) *sim.Violation {
 	if w.Events() >= g.next {
 		g.clock(w, node)
 	}
+	g.storm.afterStep(w)
 	if all := g.Account().Exceptions; len(all) > g.exceptions {
 		g.dateExceptions(w, all)
 	}
@@ -78,7 +80,7 @@ func (g *guard) clock(w *sim.World, node sim.NodeID) {
 	if now := w.Now(); now != g.at || g.since == 0 {
 		g.at, g.since = now, w.Events()
 	}
-	if w.Events()-g.since < atOneInstant {
+	if w.Events()-g.since < atOneInstant || g.storm.grows {
 		return
 	}
 	facts := evidence.Evidence{Symptom: "… events without simulated time advancing: look for a loop without latency or sleep"}

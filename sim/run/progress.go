@@ -48,6 +48,9 @@ func (t *attempt) askCore() bool {
 		promise.Core = slices.Clone(promise.Core)
 		promise.Core[len(promise.Core)-1].Well += state.MoreHealthy
 	}
+	if t.opt.Shortcuts.AllHealthy {
+		promise.Core = faults.AnyOf(t.world.ServerCount())
+	}
 	if bound := t.opt.Bound; bound > 0 {
 		promise.Bound = bound
 		if promise.Cuts != nil {

@@ -97,7 +97,7 @@ func (o *Outcome) lead(name string) {
 // endsSweep reports whether a failure must be reported at once: a later rerun would not show it, would hang again, or
 // would repeat the test's own messages.
 func (o *Outcome) endsSweep() bool {
-	return o.hangsForGood() || slices.ContainsFunc(o.Findings, func(f Finding) bool {
+	return o.hangsForGood() || o.endsInStorm() || slices.ContainsFunc(o.Findings, func(f Finding) bool {
 		return f.Property == run.DeterministicProperty || f.Property == testProperty && f.Verdict.Broken()
 	})
 }

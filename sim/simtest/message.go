@@ -306,6 +306,9 @@ func span(op history.Op) string {
 // with records knows.
 func (m *message) faults(until uint64) {
 	tr := m.o.World.Trace()
+	if m.o.endsInStorm() { // some seeds inject a fault every few messages
+		return
+	}
 	titled := false
 	records := tr.Records()
 	for i := range records {

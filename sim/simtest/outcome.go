@@ -9,6 +9,7 @@ import (
 	"distsim/checker/story"
 	"distsim/faults"
 	"distsim/internal/advice"
+	"distsim/internal/evidence"
 	"distsim/internal/failure/cause"
 	"distsim/internal/guests"
 	"distsim/internal/hunt"
@@ -137,6 +138,12 @@ func findingOf(f *run.Finding) Finding {
 const mostRecords = 8_000_000
 
 func (o *Outcome) tooLong() bool { return o.Result.Guests.Any() && o.Result.Trace.Len > mostRecords }
+
+// endsInStorm reports whether the messages of handlers have multiplied. Each rerun takes seconds.
+func (o *Outcome) endsInStorm() bool {
+	isStorm := func(f run.Finding) bool { return f.Property == evidence.StormProperty }
+	return !o.Result.Guests.Any() && slices.ContainsFunc(o.Result.Findings, isStorm)
+}
 
 // recorded is a failed outcome with every record of its run, for which the plan runs
 // again. A run that takes another course then has found a bug by itself.

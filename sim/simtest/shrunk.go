@@ -151,7 +151,7 @@ func (r *runner) sayAtOnce(t testing.TB, o *Outcome, file string) {
 // mayRerun reports whether further runs can say more about a failure.
 func (o *Outcome) mayRerun() bool {
 	f := o.Findings[0]
-	return f.Verdict.Broken() && f.Property != run.DeterministicProperty && f.Property != testProperty && !o.asserted && !o.tooLong()
+	return f.Verdict.Broken() && f.Property != run.DeterministicProperty && f.Property != testProperty && !o.asserted && !o.tooLong() && !o.endsInStorm()
 }
 
 // listSteps adds the outline and the account of a replayed failure to its outcome.

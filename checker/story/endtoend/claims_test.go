@@ -222,6 +222,18 @@ var sentences = []claim{
 	says(`^NODE (.*) gets no response$`, func(o *oracle, r *sim.Record, m []string) bool {
 		return isOperation(r, m[1], m[2]) && o.answer(r) == nil
 	}),
+	says(`^NODE (.*) (?:gets \d+ responses?, but no result|does not get the lock within \S+)$`, func(o *oracle, r *sim.Record, m []string) bool {
+		response := o.find(func(x *sim.Record) bool { return x.Seq > r.Seq && x.Kind == sim.KindDeliver && x.Node == r.Node })
+		return isOperation(r, m[1], m[2]) && o.answer(r) == nil && response != nil
+	}),
+	says(`^The servers repeat the same steps every (\S+)$`, func(o *oracle, r *sim.Record, m []string) bool {
+		return o.find(func(x *sim.Record) bool {
+			return x.Seq > r.Seq && x.Kind == r.Kind && x.Node == r.Node && x.Type == r.Type && about(m[1], x.At-r.At)
+		}) != nil
+	}),
+	says(`^The (audit|setup) tries again$`, func(o *oracle, r *sim.Record, m []string) bool {
+		return r.Kind == sim.KindBoot && r.Inc > 1 && o.result.Trace.NodeNames[r.Node] == m[1]
+	}),
 	says(`^NODE invokes (.*)$`, func(_ *oracle, r *sim.Record, m []string) bool {
 		return r.Kind == sim.KindInvoke && isOperation(r, m[1], m[2])
 	}),

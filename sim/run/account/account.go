@@ -24,7 +24,7 @@ type Account struct {
 	Property string `json:"-"` // that is violated
 
 	Rows  []Row    `json:"rows,omitempty"`  // nil: the steps would take more than 150
-	Stall *Stall   `json:"stall,omitempty"` // only of a liveness violation
+	Stall *Stall   `json:"stall,omitempty"` // of a liveness violation, or of a run that only repeats itself in the end
 	End   Row      `json:"end"`             // the violation
 	Notes []string `json:"notes,omitempty"` // sentences
 
@@ -106,7 +106,7 @@ func Of(again func(faults.Plan, run.Options) (*run.Result, error), r *run.Result
 	a.FaultRecords = records
 	a.Size = Size{len(x.steps), len(counts), x.operations()}
 	if x.mayFit() {
-		a.Rows = x.folded(x.rows(x.first, x.last), mostRows)
+		a.Rows = x.folded(x.rows(x.first, x.listed), mostRows)
 	}
 	if rowsOfSteps(a.Rows) > mostRows {
 		a.Rows = nil

@@ -108,8 +108,9 @@ type tally []string
 
 // countFaults lists those of the plan, and then the single events that none of them accounts for.
 func (x *index) countFaults() (t tally, records []uint64) {
+	ofCheck := slices.IndexFunc(x.trace.Records(), func(r sim.Record) bool { return r.Kind == sim.KindPhase && r.Text == "core" })
 	for _, f := range x.faults {
-		if f.Struck.Fault <= x.last && x.shown(f) {
+		if f.Struck.Fault <= x.last && x.shown(f) && (ofCheck < 0 || f.Struck.Fault <= uint64(ofCheck)) { // later ones are of the liveness check
 			t, records = append(t, strings.ReplaceAll(f.Kind, "_", " ")), append(records, f.Struck.Fault)
 		}
 	}

@@ -26,6 +26,7 @@ type index struct {
 
 	first, last uint64   // the records whose steps count
 	end         uint64   // that of the violation; after last only in a stall
+	listed      uint64   // the last record of Account.Rows; before last only if the steps after it repeat
 	steps       []uint64 // from first to last
 
 	number    map[uint64]int               // of each step up to end
@@ -50,7 +51,7 @@ func newIndex(r *run.Result, f *run.Finding) *index {
 	}
 	x.faults = x.teller.Faults()
 	x.first, x.last = extent.Span(r, f)
-	x.end = x.last
+	x.end, x.listed = x.last, x.last
 	if f.Verdict == checker.Stalled {
 		x.end = max(x.last, min(cmp.Or(f.Seq, r.Trace.Len), r.Trace.Len))
 	}
@@ -111,20 +112,26 @@ func (x *index) addView(r *sim.Record, field, value string) {
 
 // mayFit reports whether the steps are worth reading.
 func (x *index) mayFit() bool {
+	n, _ := slices.BinarySearch(x.steps, x.listed+1)
+	return x.fits(x.steps[:n], mostRows)
+}
+
+// fits reports whether some steps may fold into so many rows.
+func (x *index) fits(steps []uint64, rows int) bool {
 	busy := 0
-	for _, seq := range x.steps {
+	for _, seq := range steps {
 		if !x.mayBeIdle(x.trace.At(seq)) {
 			busy++
 		}
 	}
-	return busy <= mostRows && len(x.steps) <= mostSteps
+	return busy <= rows && len(steps) <= mostSteps
 }
 
 // readValues repeats the run. It returns a sentence if some fields could not be read.
 func (x *index) readValues(again func(faults.Plan, run.Options) (*run.Result, error), s *stall) string {
 	reader := &values.Reader{}
 	if x.mayFit() {
-		for seq := x.first; seq <= x.last; seq++ {
+		for seq := x.first; seq <= x.listed; seq++ {
 			if x.number[seq] > 0 || x.trace.At(seq).Kind == sim.KindBoot {
 				reader.Steps = append(reader.Steps, seq)
 			}

@@ -40,7 +40,10 @@ func (x *index) rows(first, last uint64) []Row {
 func (x *index) phase(r *sim.Record) Row {
 	row := event(r, "The "+phrase.PhaseName(r.Text)+" begins")
 	if l := x.result.Liveness; r.Text == "core" && l != nil {
-		row.Notes = []string{"faults end", "healthy: " + nodeList(l.Core)}
+		if plan := x.result.Plan; len(plan.Faults)+len(plan.Overrides) > 0 {
+			row.Notes = []string{"faults end"}
+		}
+		row.Notes = append(row.Notes, "healthy: "+nodeList(l.Core))
 		if len(l.Stopped) > 0 {
 			row.Notes = append(row.Notes, "stopped for the check: "+nodeList(l.Stopped))
 		}
@@ -109,6 +112,8 @@ func (x *index) step(r *sim.Record) Row {
 	}
 	row.Changes, row.Effects = merged(x.views[r.Seq], read.Changes), x.effectTexts(r)
 	switch {
+	case r.Kind == sim.KindBoot && (r.Node == x.result.Auditor || r.Node == x.result.SetupClient):
+		row.Text, row.Changes = "tries again", nil
 	case r.Kind == sim.KindBoot:
 		row = restart(row)
 	case x.trace.NameOf(&r.Core) == "sim.wake":

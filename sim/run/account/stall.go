@@ -16,6 +16,7 @@ const (
 	earlySteps = 400 // after the fault phase, among which the way into the stall is sought
 	earlyRows  = 60
 	mostKinds  = 20
+	repeatRows = 20 // that steps which repeat may take before they are told as a stall
 )
 
 // A stall is the stretch without progress. A kind of step repeats if it occurs at least twice in its second half.
@@ -25,6 +26,7 @@ type stall struct {
 	early     []uint64         // the first steps after the fault phase
 	samples   []uint64         // one step of each kind that repeats
 	lastCalls []uint64         // of each healthy server
+	alike     bool             // all servers count as one too, since there would be too many kinds
 }
 
 // A kind is the steps with the same node, sender, types of messages, flags and changed View fields.
@@ -32,19 +34,31 @@ type stall struct {
 type kind struct {
 	first         uint64 // record
 	times, lately int
-	text          string // of its latest message
-	varies        bool   // that text, in the second half
+	servers       []sim.NodeID // that take it
+	text          string       // of its latest message
+	varies        bool         // that text, in the second half
 	sampled       bool
 }
 
 func (k *kind) repeats() bool { return k.lately >= 2 }
 
-// findStall returns nil for a violation of safety.
+// findStall returns nil for a violation of safety, unless the run only repeats itself in the end.
 func (x *index) findStall() *stall {
-	if x.finding.Verdict != checker.Stalled {
+	x.listed = x.lastNews()
+	if x.finding.Verdict != checker.Stalled && x.listed == x.last {
 		return nil
 	}
-	s := &stall{index: x, kinds: map[uint64]*kind{}}
+	s := x.sampled(false)
+	if len(s.samples) > mostKinds {
+		s = x.sampled(true)
+	}
+	s.findHealthy()
+	return s
+}
+
+// sampled is a stall with a step of each kind that repeats.
+func (x *index) sampled(alike bool) *stall {
+	s := &stall{index: x, kinds: map[uint64]*kind{}, alike: alike}
 	late := s.classify()
 	for _, begins := range []func(*sim.Record) bool{
 		func(r *sim.Record) bool { return r.Kind == sim.KindTimer && r.Node.IsServer() },
@@ -58,13 +72,43 @@ func (x *index) findStall() *stall {
 			}
 		}
 	}
-	s.findHealthy()
 	return s
+}
+
+// lastNews is the record after which a run only repeats itself until an invariant or a final check fails.
+// It is x.last if few steps do that.
+func (x *index) lastNews() uint64 {
+	if x.last < x.end || len(x.finding.Ops) > 0 || len(x.result.Plan.Overrides) > 0 || x.fits(x.steps, repeatRows) {
+		return x.last
+	}
+	whole := &stall{index: x, kinds: map[uint64]*kind{}}
+	whole.classify()
+	seq := x.last
+	for seq > x.first && !whole.isNews(x.trace.At(seq)) {
+		seq--
+	}
+	next, _ := slices.BinarySearch(x.steps, seq+1)
+	if x.fits(x.steps[next:], repeatRows) {
+		return x.last
+	}
+	return x.steps[next] - 1
+}
+
+// isNews reports whether a record is a fault, an operation, or a server's step of a kind that does not repeat.
+// A liveness violation does not rest on a single step, so its rare steps are left to wayIn.
+func (s *stall) isNews(r *sim.Record) bool {
+	switch r.Kind {
+	case sim.KindFault, sim.KindHeal, sim.KindCrash, sim.KindBoot, sim.KindHalt, sim.KindInvoke, sim.KindReturn:
+		return true
+	}
+	k := s.kinds[r.Seq]
+	rare := k != nil && !k.repeats() && r.Node.IsServer()
+	return rare && s.finding.Verdict != checker.Stalled || s.mishap(r) != ""
 }
 
 // classify finds the kind of each step, and returns those of the second half.
 func (s *stall) classify() (late []*sim.Record) {
-	from := s.last
+	from := s.listed
 	if from == s.end { // the violation is within the fault phase
 		from = s.first
 	}
@@ -79,7 +123,10 @@ func (s *stall) classify() (late []*sim.Record) {
 		k := cmp.Or(byKey[key], &kind{first: seq})
 		byKey[key], s.kinds[seq] = k, k
 		k.times++
-		if seq > s.last && len(s.early) < earlySteps {
+		if r.Node.IsServer() {
+			k.servers = appendNew(k.servers, r.Node)
+		}
+		if seq > s.listed && len(s.early) < earlySteps {
 			s.early = append(s.early, seq)
 		}
 		if r.At >= middle {
@@ -93,10 +140,15 @@ func (s *stall) classify() (late []*sim.Record) {
 }
 
 func (s *stall) key(r *sim.Record) string {
-	anyClient := func(id sim.NodeID) sim.NodeID { return min(id, sim.Client(1)) } // clients come after servers
-	key := fmt.Append(nil, anyClient(r.Node), r.Kind, r.Type, strings.Contains(r.Text, ":true"), strings.Contains(r.Text, ":false"))
+	class := func(id sim.NodeID) sim.NodeID {
+		if s.alike && id.IsServer() {
+			return sim.Server(1)
+		}
+		return min(id, sim.Client(1)) // clients come after servers
+	}
+	key := fmt.Append(nil, class(r.Node), s.alike && r.Peer == r.Node, r.Kind, r.Type, strings.Contains(r.Text, ":true"), strings.Contains(r.Text, ":false"))
 	if r.Node.IsServer() {
-		key = fmt.Append(key, " ", anyClient(r.Peer))
+		key = fmt.Append(key, " ", class(r.Peer))
 	}
 	var effects []string
 	for _, c := range s.views[r.Seq] {
@@ -154,6 +206,9 @@ func (s *stall) describe() *Stall {
 		if s.kinds[seq].varies {
 			row.Notes = []string{"values vary"}
 		}
+		if servers := s.kinds[seq].servers; len(servers) > 1 {
+			row.Notes = append(row.Notes, "on "+nodeList(slices.Sorted(slices.Values(servers))))
+		}
 		out.Exchange = append(out.Exchange, row)
 	}
 	return out
@@ -169,8 +224,8 @@ func (s *stall) wayIn() []Row {
 		}
 	}
 	var news []int // steps
-	until := s.last
-	for until < s.end && s.number[until+1] == 0 && s.trace.At(until+1).At == s.trace.At(s.last+1).At {
+	until := s.listed
+	for until < s.end && s.number[until+1] == 0 && s.trace.At(until+1).At == s.trace.At(s.listed+1).At {
 		until++
 	}
 	for _, seq := range s.early {
@@ -182,7 +237,7 @@ func (s *stall) wayIn() []Row {
 			news, until = append(news, s.number[seq]), seq
 		}
 	}
-	rows := s.folded(s.rows(s.last+1, until), earlyRows)
+	rows := s.folded(s.rows(s.listed+1, until), earlyRows)
 	if len(rows) > earlyRows/2 {
 		rows = omit(rows, "routine steps, not shown", func(i int) bool {
 			return !slices.ContainsFunc(news, func(n int) bool { return rows[i].Step <= n && n <= max(rows[i].Step, rows[i].LastStep) })

@@ -35,7 +35,7 @@ func (a *Account) Text(width int) string {
 		p.times = max(p.times, length(p.time(r)))
 	}
 	if !a.Whole() && len(rows) > 0 {
-		p.heading("After the faults:")
+		p.heading("The steps that lead into the stall:")
 	}
 	for _, r := range rows {
 		p.row(p.margin(r), r)

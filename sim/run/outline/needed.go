@@ -36,6 +36,8 @@ type needs struct {
 	lossy   bool // which has lost messages without a fault
 	count   int  // of the faults that are left, also if they are too many to name
 	hasNone bool // the plan has no faults
+
+	stop stop
 }
 
 // A cause is a fault that a plan can do without: an entry of its list, or the overrides of one message or sync.
@@ -51,7 +53,9 @@ func (b *builder) test(o Options) needs {
 	n.hasNone = len(plan.Faults) == 0 && !n.pinned
 	n.lossy = n.chance && b.losesByChance()
 	all := b.causes(n.planned)
+	n.stop = b.stopped()
 	if n.hasNone {
+		n.stop.test(b, plan, o)
 		n.tested, n.each = true, true
 		return n
 	}
@@ -76,6 +80,7 @@ func (b *builder) test(o Options) needs {
 		n.records = append(n.records, c.record)
 	}
 	n.tested, n.each, n.moved = true, complete && !t.open, t.moved
+	n.stop.test(b, t.only(needed), o)
 	if complete && len(needed) <= mostTwins && !b.result.Guests.Any() {
 		n.twins = t.twins(needed)
 	}
@@ -225,13 +230,16 @@ func (n needs) result() string {
 	if n.count == 1 {
 		enough, without = "the fault (!) is enough", "without it"
 	}
+	if n.stop.needed {
+		enough, without = enough+" while "+n.stop.words, without+", or with all servers healthy,"
+	}
 	absent := " this does not happen."
 	if n.moved {
 		enough, absent = enough+" for a violation of this kind", " there is none."
 	}
 	switch {
 	case n.hasNone:
-		return "The plan has no faults."
+		return "The plan has no faults." + n.stop.sentence()
 	case !n.tested:
 		return "Not tested: which faults this needs. Those shown are a guess."
 	case n.count > mostFaults:
@@ -245,9 +253,9 @@ func (n needs) result() string {
 	case n.pinned:
 		return "Tested: without any one of the faults (!) this does not happen. Not tested: whether they are enough in another order of events."
 	case n.count == 0 && n.moved:
-		return how + ": a violation of this kind also happens without any fault."
+		return how + ": a violation of this kind also happens without any fault." + n.stop.sentence()
 	case n.count == 0:
-		return how + ": this also happens without any fault."
+		return how + ": this also happens without any fault." + n.stop.sentence()
 	case !n.each:
 		return how + ": " + enough + ". Not tested: whether fewer would do."
 	}
