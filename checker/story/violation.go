@@ -99,7 +99,7 @@ func (t *Teller) violation(v sim.Violation, ops []history.Op, most int) *Story {
 		moments = append(moments, t.divergence(v)...)
 	}
 	if len(ops) == 0 || v.Stalled {
-		moments = append(moments, t.repetition(v, v.Stalled || len(chosen(moments)) == 1)...)
+		moments = append(moments, t.repetition(v, v.Stalled || len(v.Nodes) == 0 && len(chosen(moments)) == 1)...)
 	}
 	if t.consoles && len(ops) > 0 {
 		moments = append(moments, t.firstLoss(ops))

@@ -232,7 +232,7 @@ func (s *stall) wayIn() []Row {
 		r := s.trace.At(seq)
 		changes := s.values.Steps[seq].Changes
 		rare := !s.kinds[seq].repeats() && (!s.mayBeIdle(r) || s.kinds[seq].first == seq)
-		novel := slices.ContainsFunc(changes, func(c values.Change) bool { return !routine[field(c)] })
+		novel := s.listed == s.last && slices.ContainsFunc(changes, func(c values.Change) bool { return !routine[field(c)] })
 		if len(s.samples) == 0 || r.Node.IsServer() && (rare || novel) {
 			news, until = append(news, s.number[seq]), seq
 		}
