@@ -34,7 +34,7 @@ func TestAnInvariantWithNothingToJudgeIsNotTested(t *testing.T) {
 			t.Fatalf("%s: got %v, want three properties that hold", roles, o.Result.Properties)
 		}
 		for _, p := range o.Result.Properties {
-			if p.Vacuous != want {
+			if p.Vacuous != (want || p.Name == "one-leader-per-term") { // that needs a second leader
 				t.Errorf("with the roles %s, %s is vacuous: %t", roles, p.Name, p.Vacuous)
 			}
 		}

@@ -61,7 +61,7 @@ func standardKV() Config {
 }
 
 func TestStandardReportsOnlyEffectiveFaults(t *testing.T) {
-	const onlyWrites = "warning     in the first 50 runs, every successful operation returned ok"
+	const onlyWrites = "warning     the checker could not have failed"
 	output := newModule(t).passes(t, "standard", "", "faults      ", "operations  50 (", "not tested  ", "  faults that never took effect: ", onlyWrites)
 	output = strings.Replace(output, onlyWrites, "", 1)
 	for _, noise := range []string{"warning", "skipped", "no effect"} {

@@ -189,7 +189,8 @@ func TestNoUselessSystemPassesAnInvariant(t *testing.T) {
 					summary := said[s.name]
 					checked := isClean(summary) && strings.Contains(summary, "checked     "+property+";")
 					idle := strings.Contains(summary, idleLine+": "+property+"\n") && strings.Contains(summary, nothingLine)
-					if s == healthy && !checked || s != healthy && !idle {
+					violated := s.deaf && strings.Contains(summary, "("+property+")\n") && strings.Contains(summary, ": FAIL") // the run went on until the bound
+					if s == healthy && !checked || s != healthy && !idle && !violated {
 						t.Errorf("the summary does not fit the system:\n%s", summary)
 					}
 				})

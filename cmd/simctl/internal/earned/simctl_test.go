@@ -99,7 +99,7 @@ func bothSubjects(t *testing.T, test func(t *testing.T, s subject, isGoTest bool
 
 func TestHuntSaysWhatItCouldNotFind(t *testing.T) {
 	bothSubjects(t, func(t *testing.T, s subject, isGoTest bool) {
-		want := map[flaw][]string{correct: nil, refusesWrites: {witness.CouldNotFail, idleLine + ": linearizable", neverLine + ": write"}}
+		want := map[flaw][]string{correct: nil, refusesWrites: {witness.CouldNotFail, "properties that no examined run exercised: linearizable", neverLine + ": write"}}
 		if !isGoTest {
 			want[takeTurns], want[hidesLoss] = []string{racesLine}, []string{restartLine}
 		}
