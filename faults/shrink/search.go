@@ -23,9 +23,8 @@ type System struct {
 	// read one.
 	Listed func(p faults.Plan) (faults.Plan, bool)
 
-	// Timed is a failing plan with times in place of the records that its faults follow.
-	//
-	// Deprecated: The search does not call it.
+	// Timed is a failing plan with times in place of the records that its faults follow; nil: there is none.
+	// The search needs it to try short runs with a few sorts of a long run's faults, for which it sets Ask.AnyModel.
 	Timed func(p faults.Plan, failure Seen) (faults.Plan, bool)
 
 	// Blamed lists the faults of a failing plan that its report blames, and says what that has cost. A search of
@@ -55,9 +54,8 @@ type Ask struct {
 
 	Excerpt *faults.Excerpt // the scenes to play, in a plan that lists no faults
 
-	// AnyModel counts a failure outside the fault model too.
-	//
-	// Deprecated: The search does not set it.
+	// AnyModel counts a failure outside the fault model too. For a model, faults that follow records all overlap.
+	// System.Run sets Seen.Outside for such a failure.
 	AnyModel bool
 }
 
@@ -100,7 +98,7 @@ type SearchOptions struct {
 	// FewestSteps has reduce.Minimize go on to minimize the schedule, also if it has found a plain plan.
 	FewestSteps bool
 
-	// AnyAnomaly lets reduce.Minimize report another anomaly of the property, if the given failure keeps many faults.
+	// AnyAnomaly lets reduce.Minimize report another anomaly of the property, if the given failure has no plain plan.
 	AnyAnomaly bool
 
 	// KeepShrunk has reduce.Minimize leave the saved result of an earlier search as it is, unless that only removed faults and is long.
@@ -192,18 +190,12 @@ func (s *searcher) shorten() {
 		patience = s.share(10)
 	}
 	s.whileGaining(s.share(60), patience, s.excerpts)
+	s.within(s.share(40), s.condense)
 	if s.long() {
 		s.whileGaining(s.share(50), max(s.share(10), 2*s.best.Seen.Records+1), s.fewerFaults)
 	}
+	s.within(s.share(60), s.condense)
 }
-
-// long reports whether the best plan has many faults, and trying to remove each once would cost too much.
-func (s *searcher) long() bool {
-	return s.crowded() && uint64(len(s.best.Plan.Faults))*s.best.Seen.Records > opening
-}
-
-// crowded reports whether the best plan has more than a few faults.
-func (s *searcher) crowded() bool { return len(s.best.Plan.Faults) > fewFaults }
 
 // opening is after how many records single removals give way to leaps.
 const opening = 1_000_000
