@@ -239,7 +239,7 @@ func (t *Teller) answeredInVain(op history.Op) string {
 		if r.Kind == sim.KindCrash || r.Kind == sim.KindReturn && r.K == t.trace.At(op.Invoked).K {
 			break
 		}
-		responses += boolean(r.Kind == sim.KindDeliver && r.Peer.IsServer())
+		responses += boolean(r.Kind == sim.KindDeliver && r.Peer.IsServer() && t.follows(&r, op))
 	}
 	lock, _ := op.Input.(ops.Lock)
 	switch {
@@ -249,6 +249,17 @@ func (t *Teller) answeredInVain(op history.Op) string {
 		return fmt.Sprintf("does not get the lock within %v", lock.Wait)
 	}
 	return "gets " + phrase.Count(responses, "response", "responses") + ", but no result"
+}
+
+// follows reports whether a chain of messages leads from a request of an operation to a delivery. A heartbeat has none.
+func (t *Teller) follows(delivery *sim.Record, op history.Op) bool {
+	r := t.trace.At(delivery.Cause)
+	for ; r != nil && r.Seq > op.Invoked && (r.Kind == sim.KindSend || r.Kind == sim.KindDeliver); r = t.trace.At(r.Cause) {
+		if r.Kind == sim.KindSend && r.Node == delivery.Node {
+			return true
+		}
+	}
+	return false
 }
 
 // output is an operation's answer as a model describes it, or as the trace has it. A checker may have simplified op.Output.

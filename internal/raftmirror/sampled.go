@@ -71,8 +71,15 @@ func (g *Sampled) Service(timeout time.Duration) []sim.Invariant {
 	}
 	return append(rules, FollowersCommit(timeout, func(w *sim.World, id sim.NodeID) (sim.Replica, bool) {
 		s, state := g.servers.Of(id).latest, g.servers.Of(id).state
-		if s.term == 0 || s.role != role.Leader && state.Printed && time.Duration(w.Now())-state.At > commitTimeouts/2*timeout {
-			return sim.Replica{}, false // it may have committed since then
+		if s.term == 0 {
+			return sim.Replica{}, false
+		}
+		if s.role != role.Leader && state.Printed && time.Duration(w.Now())-state.At > commitTimeouts/2*timeout {
+			const stale = "followers-commit, since a follower that is behind has not printed its state again; print it periodically"
+			if s.commit < g.commit && !slices.Contains(w.Internals().State().Unchecked, stale) {
+				g.cannotCheck(stale)
+			}
+			return sim.Replica{}, false
 		}
 		replica := sim.Replica{Position: s.commit, Term: s.term, Leads: s.role == role.Leader, Needs: g.voters}
 		if !replica.Leads { // a snapshot's index may count from 1 where the commit index counts from 0

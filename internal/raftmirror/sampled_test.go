@@ -155,6 +155,9 @@ func TestAFollowerIsBehindOnlyIfItsStateIsCurrent(t *testing.T) {
 		if behind := len(w.Violations()) > 0; behind == printed {
 			t.Errorf("printed: %t; got %v, want a violation only if every change is observed", printed, w.Violations())
 		}
+		if lines := strings.Join(w.Internals().State().Unchecked, "; "); strings.Contains(lines, "followers-commit") != printed {
+			t.Errorf("printed: %t; not tested: %s", printed, lines)
+		}
 		w.Close()
 	}
 }

@@ -48,10 +48,10 @@ func (r *runner) reportCause(t *testing.T, job hunt.Job) {
 
 var causeSubtest = lazyregexp.New(`/\^?(cause-\d|undecided\$?$)`)
 
-// selectsCause reports whether -run names a subtest of reportCause, as tools do that rerun a failed test.
-func selectsCause() bool {
+// selects reports whether -run names such a subtest, as tools do that rerun a failed test.
+func selects(subtest interface{ MatchString(string) bool }) bool {
 	run := flag.Lookup("test.run")
-	return run != nil && causeSubtest.MatchString(run.Value.String())
+	return run != nil && subtest.MatchString(run.Value.String())
 }
 
 // advice ends the output of a test with new causes: their table, and what to do about them.

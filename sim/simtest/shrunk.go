@@ -15,6 +15,7 @@ import (
 	"distsim/internal/delve"
 	"distsim/internal/failure/analysis"
 	"distsim/internal/failure/shrunk"
+	"distsim/internal/lazyregexp"
 	"distsim/sim"
 	"distsim/sim/run"
 	"distsim/sim/run/account"
@@ -191,13 +192,15 @@ func (r *runner) small(t testing.TB, o *Outcome, file string, budget time.Durati
 	}
 	out.unfinished, out.resume = r.site.unfinished(&f.Unfinished, file)
 	if out.shrunk && f.Search.Another {
-		out.unfinished += fmt.Sprintf("The first failure, %s, has another anomaly and did not shrink.\nIt may be another bug, so it runs again after your fix.\n", r.site.fromRoot(original))
+		out.unfinished += fmt.Sprintf("The first failure, %s, has another anomaly and needs more faults.\nIt may be another bug, so it runs again after your fix.\n", r.site.fromRoot(original))
 	}
 	return out
 }
 
 // errTestFailed means that the test's own code has called t.Error or t.Fatal in a rerun.
 var errTestFailed = errors.New("the test failed while its run was shrunk")
+
+var seedSubtest = lazyregexp.New(`/\^?seed-\d`)
 
 // steps are the budgets and deadlines for the analysis of a failed run.
 func (r *runner) steps(t testing.TB, o *Outcome, budget time.Duration, isShrunk bool) analysis.Options {
@@ -211,7 +214,7 @@ func (r *runner) steps(t testing.TB, o *Outcome, budget time.Duration, isShrunk 
 		}
 		return t.Failed() && !failedBefore || late()
 	}}
-	search.AnyAnomaly = !r.began.IsZero() && (r.hunt.Drawn || r.order.from != r.order.to) && r.mustKeep(o) == ""
+	search.AnyAnomaly = !r.began.IsZero() && (r.hunt.Drawn || r.order.from != r.order.to) && r.mustKeep(o) == "" && !selects(seedSubtest)
 	if r.cfg.Parallel {
 		search.Width = runtime.GOMAXPROCS(0)
 	}

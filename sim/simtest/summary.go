@@ -59,7 +59,7 @@ func (r *runner) runs() (text string) {
 func (r *runner) sum(t *testing.T) {
 	t.Helper()
 	o, started := r.order, r.started.Load()
-	if started == 0 && selectsCause() {
+	if started == 0 && selects(causeSubtest) {
 		t.Fatal("simtest: -run cannot select a cause, which only the seeds can find; run the whole test, or the replay command of the failure")
 	}
 	offered := started

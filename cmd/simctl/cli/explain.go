@@ -17,7 +17,6 @@ import (
 	"distsim/faults/shrink"
 	"distsim/internal/failure/shrunk"
 	"distsim/internal/trace/nodenames"
-	"distsim/scenarios"
 	"distsim/sim/run"
 	"distsim/sim/run/causes"
 	"distsim/sim/run/outline"
@@ -197,7 +196,6 @@ func (a *app) explainPlan(file *subject.Plan, f *explainFlags, compare bool) (er
 		return failure.RankForParent(file, f.property, f.ranking)
 	}
 	o := failure.Options{Explain: true, Rank: f.format != "mermaid", TextOnly: f.format == "text"}
-	_, o.BuiltIn = scenarios.Find(scenarios.All(), file.Scenario.Name)
 	if compare {
 		if o.Against, err = file.At(a.ctx, f.against); err != nil {
 			return err

@@ -102,10 +102,14 @@ func TestRandomTimeoutsHaveNoPeriod(t *testing.T) {
 	}
 }
 
-// responder answers requests, unless it is mute. If it is fragile, it is mute after a restart.
-type responder struct{ mute, fragile bool }
+// responder answers requests, unless it is mute. If it is fragile, it is mute after a restart. If it beats, it sends heartbeats to c1.
+type responder struct{ mute, fragile, beats bool }
 
 func (r responder) Step(env *sim.Env, from sim.NodeID, _ sim.Message) {
+	if r.beats && !from.IsClient() {
+		env.Send(sim.Client(1), "heartbeat")
+		env.Arm(request{}, 3*time.Millisecond)
+	}
 	if from.IsClient() && !r.mute && !(r.fragile && env.Incarnation() > 1 && env.ID() == sim.Server(1)) {
 		env.Reply(env.ReplyTo(), true)
 	}
@@ -151,7 +155,7 @@ func TestAnAuditThatIsRefusedIsNotSaidToGetNoResponse(t *testing.T) {
 		}
 		op.Unknown("refused")
 	}
-	for server, want := range map[responder]string{{}: "does not get the lock within 20ms", {mute: true}: "gets no response"} {
+	for server, want := range map[responder]string{{}: "does not get the lock within 20ms", {mute: true, beats: true}: "gets no response"} {
 		s := &run.System{Quiet: wait + wait/2, Audit: sim.Go(audit), Build: func(s *run.Setup) {
 			s.World.AddServer(func() sim.Node { return server })
 		}}

@@ -226,6 +226,9 @@ func (n needs) sentence() string {
 	if len(n.records) > mostFaults {
 		text = strings.Replace(text, " (!)", "", 1) + " The outline has the last of each kind (!)."
 	}
+	if n.count > 0 && n.stop.words != "" && (!n.stop.tested || n.pinned && n.stop.needed) {
+		text += " Also, " + n.stop.words + "."
+	}
 	if n.lossy && n.tested && !n.pinned {
 		text += " The network also loses messages by chance."
 	}
@@ -241,12 +244,12 @@ func (n needs) result() string {
 	if n.count == 1 {
 		enough, without = "the fault (!) is enough", "without it"
 	}
-	if n.stop.needed {
-		enough, without = enough+" while "+n.stop.words, without+", or with all servers healthy,"
-	}
 	absent := " this does not happen."
 	if n.moved {
 		enough, absent = enough+" for a violation of this kind", " there is none."
+	}
+	if n.stop.needed {
+		enough, without = enough+" while "+n.stop.words, without+", or with all servers healthy,"
 	}
 	switch {
 	case n.hasNone:

@@ -86,8 +86,8 @@ func unanswered(client func(*sim.Proc)) func(*run.Setup) {
 	}
 }
 
-// report returns the outline and the steps of a plan that fails.
-func report(t *testing.T, build func(*run.Setup), plan string) (rows, steps string) {
+// outlineAndSteps returns the outline and the steps of a plan that fails.
+func outlineAndSteps(t *testing.T, build func(*run.Setup), plan string) (rows, steps string) {
 	t.Helper()
 	s := &run.System{
 		World:    sim.Config{Net: sim.NetConfig{Latency: sim.Uniform(ms, 3*ms)}},
@@ -121,7 +121,7 @@ func TestEachEffectOfAFaultIsOnItsOwnRow(t *testing.T) {
 			return m.epoch < highest && m.last > 0
 		})(s)
 	}
-	rows, steps := report(t, build, `faults:
+	rows, steps := outlineAndSteps(t, build, `faults:
   - {clock_offset: {target: n1, by: 1s}, at: 5ms, for: 20ms}
   - {crash: {target: n1}, at: 5ms, for: 1ms}
   - {crash: {target: n1}, at: 45ms, for: 1ms}
@@ -140,23 +140,23 @@ func TestManyFaultsHideNoKindAndAreCountedAlike(t *testing.T) {
 		schedule += ofBeat(n, "lost: true")
 		pauses += fmt.Sprintf("  - {pause: {target: n2}, at: %dms, for: 10ms}\n", 10*n-5)
 	}
-	rows, steps := report(t, watched(func(_ *sim.World, m *monitor) bool { return m.first == 10 }), schedule)
+	rows, steps := outlineAndSteps(t, watched(func(_ *sim.World, m *monitor) bool { return m.first == 10 }), schedule)
 	golden.InOrder(t, rows, "! 1", "n1 crashes (for 1ms; the crash erased", "n2's beat{N:9} to n1 is lost (after 8 more of this kind since 0.010s)", "of the 10 faults")
 	golden.InOrder(t, steps, "10 faults")
 
-	rows, steps = report(t, watched(func(w *sim.World, m *monitor) bool { return m.last == 1 && w.Now() > sim.Time(95*ms) }), pauses)
+	rows, steps = outlineAndSteps(t, watched(func(w *sim.World, m *monitor) bool { return m.last == 1 && w.Now() > sim.Time(95*ms) }), pauses)
 	golden.InOrder(t, rows, "n2 is paused (for 10ms; after 8 more of this kind since 0.005s)", "the 9 faults are enough")
 	golden.InOrder(t, steps, "9 faults", "n2 wakes up after 95ms: sends")
 }
 
 func TestADuplicateIsToldAsOne(t *testing.T) {
-	rows, steps := report(t, watched(func(_ *sim.World, m *monitor) bool { return m.repeated }), "faults: []\noverrides:\n"+ofBeat(2, "duplicated: true"))
+	rows, steps := outlineAndSteps(t, watched(func(_ *sim.World, m *monitor) bool { return m.repeated }), "faults: []\noverrides:\n"+ofBeat(2, "duplicated: true"))
 	golden.InOrder(t, rows, "! 1", "n2's beat{N:2} to n1 is duplicated")
 	golden.InOrder(t, steps, "n2 wakes up after 10ms: sends", "n2 wakes up after 10ms: sends") // it has awaited no reply
 }
 
 func TestAReplyIsFollowedBackToTheStepThatAsked(t *testing.T) {
-	rows, _ := report(t, func(s *run.Setup) {
+	rows, _ := outlineAndSteps(t, func(s *run.Setup) {
 		done := false
 		s.World.AddServer(func() sim.Node { return &monitor{} })
 		s.World.AddServer(sim.Go(func(p *sim.Proc) {
@@ -174,7 +174,7 @@ func TestAReplyIsFollowedBackToTheStepThatAsked(t *testing.T) {
 }
 
 func TestAVainWaitShowsTheLastGrantAndWhatBecameOfTheRequest(t *testing.T) {
-	rows, steps := report(t, unanswered(func(p *sim.Proc) {
+	rows, steps := outlineAndSteps(t, unanswered(func(p *sim.Proc) {
 		acquire := ops.Lock{Kind: ops.Acquire, Name: "l1", Wait: time.Second}
 		for _, result := range []ops.LockResult{{Answer: ops.Granted, Token: 1}, {Answer: ops.Granted, Token: 2}, {Answer: ops.Busy}, {Answer: ops.Busy}} {
 			p.Invoke(p.NextOp(), acquire).OK(result)

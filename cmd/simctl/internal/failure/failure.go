@@ -34,7 +34,6 @@ type Options struct {
 	Explain  bool             // with Shrink
 	TextOnly bool             // with Explain: see causes.Options
 	Rank     bool             // with Explain: find the unusual steps
-	BuiltIn  bool             // with Rank: see analysis.Options
 	Search   reduce.Options   // its Stop is that of the context
 	Against  *subject.Version // to compare the shrunk run with; may be nil
 	Out      *files.Out       // for the shrunk plan; may be nil
@@ -142,13 +141,14 @@ func (e searchError) Unwrap() error { return e.error }
 // steps are those that were asked for. They measure the baseline for simctl fixed if the shrunk plan is to be saved.
 func (r *Report) steps(ctx context.Context) analysis.Options {
 	s, asked := r.From.Subject, r.Asked
+	_, builtIn := scenarios.Find(scenarios.All(), s.Scenario.Name)
 	o := analysis.Options{
 		Options:       triage.Options{Property: asked.Property, Search: asked.Search, Certify: asked.Out != nil},
 		Stop:          asked.Search.Stop,
 		SearchStopped: func() string { return "it was interrupted" },
 		LaterStopped:  func() string { return "they were interrupted" },
 		RankFirst:     true,
-		BuiltIn:       asked.BuiltIn,
+		BuiltIn:       builtIn,
 		Cause:         asked.Cause,
 		AroundSearch: func(search analysis.Search) (small *triage.Failure, err error) {
 			bounds := asked.Search

@@ -1,0 +1,90 @@
+package simtest
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"distsim/checker"
+	"distsim/internal/testlevel"
+	"distsim/sim"
+	"distsim/sim/history"
+)
+
+// rareAnomaly has one anomaly after five restarts of its server, and another after one to four.
+func rareAnomaly() system {
+	starts := 0
+	cfg := storm
+	cfg.Chaos *= 4
+	cfg.Judge = func([]history.Op) ([]checker.Result, error) {
+		r := checker.Result{Property: "kept", Verdict: checker.Violated, Anomaly: "common loss", Detail: "the server has restarted"}
+		if starts == 1 {
+			r = checker.Result{Property: "kept", Verdict: checker.Holds}
+		} else if starts > 5 {
+			r.Anomaly = "rare loss"
+		}
+		return []checker.Result{r}, nil
+	}
+	return system{cfg: cfg, build: func(_ *testing.T, w *sim.World) {
+		starts = 0
+		w.AddServer(func() sim.Node { starts++; return &memory{} })
+		w.AddClient(sim.Go(func(p *sim.Proc) {
+			for range 80 {
+				request(p, ask{})
+			}
+		}))
+	}}
+}
+
+// An echoing server answers each message with one to every server.
+type echoing struct{}
+
+func (echoing) Step(env *sim.Env, _ sim.NodeID, _ sim.Message) {
+	for _, id := range env.Servers() {
+		env.Send(id, echoing{})
+	}
+}
+
+func init() {
+	systems["with a rare anomaly"] = rareAnomaly()
+	systems["echoing"] = system{cfg: Config{Seeds: 1, Chaos: storm.Chaos}, build: func(_ *testing.T, w *sim.World) {
+		for range 3 {
+			w.AddServer(func() sim.Node { return echoing{} })
+		}
+	}}
+}
+
+func TestOnlyATestOfManySeedsReportsAnotherAnomaly(t *testing.T) {
+	const note = "has another anomaly and needs more faults"
+	s, seed := rareAnomaly(), 1
+	isRare := func(o *Outcome) bool { return o.Failed() && o.Result.Findings[0].Evidence.OwnAnomaly == "rare loss" }
+	for ; !isRare(Try(s.cfg, uint64(seed), func(w *sim.World) { s.build(t, w) })); seed++ {
+		if seed == 200 {
+			t.Fatal("no seed has the rare anomaly")
+		}
+	}
+	several, one := fmt.Sprintf("SIM_SHRINK=100ms SIM_SEEDS=%d-300", seed), fmt.Sprint("SIM_SHRINK=100ms SIM_SEED=", seed)
+	m := newModule(t)
+	m.fails(t, "with a rare anomaly", several, "Common loss", "1 fault", fmt.Sprintf("seed-%d.yaml, %s", seed, note))
+	if plans := m.plans(t); len(plans) != 2 {
+		t.Errorf("got the plans %v, want the first failure's and the shrunk one", plans)
+	}
+	byName := newModule(t)
+	byName.flags = []string{fmt.Sprintf("-test.run=InChild/seed-%d$", seed)}
+	for _, output := range []string{
+		newModule(t).fails(t, "with a rare anomaly", one, "Rare loss", "5 faults"),
+		byName.fails(t, "with a rare anomaly", several, "Rare loss", "5 faults"),
+	} {
+		if strings.Contains(output, note) {
+			t.Errorf("one seed reports another failure:\n%s", output)
+		}
+	}
+}
+
+func TestATestReportsMessagesThatMultiply(t *testing.T) {
+	testlevel.Costly(t)
+	output := newModule(t).fails(t, "echoing", "", "(message-storm)", "it sends 3 messages (echoing)")
+	if lines := strings.Count(output, "\n"); lines > 80 {
+		t.Errorf("the report has %d lines:\n%s", lines, output)
+	}
+}
