@@ -15,7 +15,7 @@ import (
 func rareAnomaly() system {
 	starts := 0
 	cfg := storm
-	cfg.Chaos *= 4
+	cfg.Chaos, cfg.Faults.Scenes = 10*storm.Chaos, true
 	cfg.Judge = func([]history.Op) ([]checker.Result, error) {
 		r := checker.Result{Property: "kept", Verdict: checker.Violated, Anomaly: "common loss", Detail: "the server has restarted"}
 		if starts == 1 {
@@ -29,8 +29,9 @@ func rareAnomaly() system {
 		starts = 0
 		w.AddServer(func() sim.Node { starts++; return &memory{} })
 		w.AddClient(sim.Go(func(p *sim.Proc) {
-			for range 80 {
+			for range 30 {
 				request(p, ask{})
+				p.Sleep(cfg.Chaos / 30)
 			}
 		}))
 	}}
@@ -65,17 +66,17 @@ func TestOnlyATestOfManySeedsReportsAnotherAnomaly(t *testing.T) {
 	}
 	several, one := fmt.Sprintf("SIM_SHRINK=100ms SIM_SEEDS=%d-300", seed), fmt.Sprint("SIM_SHRINK=100ms SIM_SEED=", seed)
 	m := newModule(t)
-	m.fails(t, "with a rare anomaly", several, "Common loss", "1 fault", fmt.Sprintf("seed-%d.yaml, %s", seed, note))
+	m.fails(t, "with a rare anomaly", several, "common loss", "1 fault", fmt.Sprintf("seed-%d.yaml, %s", seed, note))
 	if plans := m.plans(t); len(plans) != 2 {
 		t.Errorf("got the plans %v, want the first failure's and the shrunk one", plans)
 	}
 	byName := newModule(t)
 	byName.flags = []string{fmt.Sprintf("-test.run=InChild/seed-%d$", seed)}
 	for _, output := range []string{
-		newModule(t).fails(t, "with a rare anomaly", one, "Rare loss", "5 faults"),
-		byName.fails(t, "with a rare anomaly", several, "Rare loss", "5 faults"),
+		newModule(t).fails(t, "with a rare anomaly", one, "rare loss", "5 faults"),
+		byName.fails(t, "with a rare anomaly", several, "rare loss", "5 faults"),
 	} {
-		if strings.Contains(output, note) {
+		if strings.Contains(output, "common loss") {
 			t.Errorf("one seed reports another failure:\n%s", output)
 		}
 	}

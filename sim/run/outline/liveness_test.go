@@ -102,13 +102,14 @@ func TestRandomTimeoutsHaveNoPeriod(t *testing.T) {
 	}
 }
 
-// responder answers requests, unless it is mute. If it is fragile, it is mute after a restart. If it beats, it sends heartbeats to c1.
+// responder answers requests, unless it is mute. If it is fragile, it is mute after a restart. If it beats, a timer sends a heartbeat to each client.
 type responder struct{ mute, fragile, beats bool }
 
-func (r responder) Step(env *sim.Env, from sim.NodeID, _ sim.Message) {
-	if r.beats && !from.IsClient() {
-		env.Send(sim.Client(1), "heartbeat")
-		env.Arm(request{}, 3*time.Millisecond)
+func (r responder) Step(env *sim.Env, from sim.NodeID, m sim.Message) {
+	if client, due := m.(sim.NodeID); due {
+		env.Send(client, "heartbeat")
+	} else if r.beats && from.IsClient() {
+		env.Arm(from, time.Millisecond)
 	}
 	if from.IsClient() && !r.mute && !(r.fragile && env.Incarnation() > 1 && env.ID() == sim.Server(1)) {
 		env.Reply(env.ReplyTo(), true)
