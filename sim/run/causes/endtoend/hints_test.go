@@ -86,7 +86,7 @@ func TestHintsAreTheUnusualStepsThatTheOutlineLacks(t *testing.T) {
 	if text := rank(); text != "" {
 		t.Errorf("got hints that were not asked for:%s", text)
 	}
-	faulty := regexp.MustCompile(`\n\? \d\.\d+s  n1 gets note\{Version:3\} from c1 \(step \d+\): version 4→3\n`)
+	faulty := regexp.MustCompile(`\n\? \d\.\d+s  n1 gets note\{Version:3\} from c1: version 4→3\n`)
 	if text := rank(0); !faulty.MatchString(text) || strings.Contains(text, "failing runs") || strings.Count(text, "\n?") > 3 {
 		t.Errorf("want at most three hints, among them the faulty step, and no statistics:%s", text)
 	}
@@ -106,7 +106,7 @@ func TestAHintHasItsOwnWordsAmongIdleSteps(t *testing.T) {
 	for _, row := range why.Account.Rows {
 		if row.LastStep > 0 && r.Trace.At(row.Record).Node.IsServer() {
 			why.SetUnusual(&causes.Unusual{Hints: []causes.UnusualStep{{Record: row.Record}}})
-			if text := why.Hints(0); !regexp.MustCompile(`n1 timer pulse \(step \d+\): ticks \d+→\d+\n`).MatchString(text) {
+			if text := why.Hints(0); !regexp.MustCompile(`n1 timer pulse: ticks \d+→\d+\n`).MatchString(text) {
 				t.Errorf("want one step of the row %q:%s", row.Text, text)
 			}
 			return
