@@ -30,8 +30,8 @@ func interrupting(at int) func(*testing.T, *sim.World) {
 	}
 }
 
-// A failure runs 64 more times before it is shrunk.
-const duringReruns, duringShrinking = 60, 64 + 60
+// A failure runs 64 more times, and under 200 seeds without faults, before it is shrunk.
+const duringReruns, duringShrinking = 60, 64 + 200 + 60
 
 func init() {
 	systems["interrupted early"] = system{cfg: bolt(), build: interrupting(duringReruns)}

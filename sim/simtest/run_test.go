@@ -341,7 +341,7 @@ func TestStandstill(t *testing.T) {
 			}
 		}))
 	})
-	contains(t, outcome.Report(), "standstill violated at 1.000s, seed 1\n", "✗ 1   1.000s  100000 events without simulated time advancing")
+	contains(t, outcome.Report(), "standstill violated at 1.000s, seed 1\n", "✗ 2   1.000s  100000 events without simulated time advancing")
 }
 
 // What Check and the callback's invariants find is told together.
