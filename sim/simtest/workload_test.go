@@ -21,7 +21,7 @@ func TestAPassNamesAWeakWorkload(t *testing.T) {
 	}{
 		{calm(), 1, 2, usual, ""},
 		{calm(), 2, 2, usual, "the server n2"},
-		{calm(), 1, 1, usual, "only c1 recorded operations"},
+		{calm(), 1, 1, usual, "races between clients"},
 		{calm(), 1, 2, []ask{write(1), write(2), write(3)}, "the checker could not have failed"},
 		{calm(), 1, 2, []ask{write(1), read, write(1), read}, "every operation was read() or write(1)"},
 		{standard, 1, 2, usual, "faults that the test turns off: duplicate\n"},
@@ -38,7 +38,9 @@ func TestAPassNamesAWeakWorkload(t *testing.T) {
 				}))
 			}
 		})
-		h.run(t, seedPlan(1))
+		for seed := range uint64(10) {
+			h.run(t, seedPlan(1+seed))
+		}
 		const noFaults = "  not tested  any fault, since Config.Faults lists none; start from simtest.Standard()\n"
 		if got := strings.TrimPrefix(h.gaps(t, true), noFaults); !strings.Contains(got, c.want) || c.want == "" && got != "" {
 			t.Errorf("got %q, want %q", got, c.want)
