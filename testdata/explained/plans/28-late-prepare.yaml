@@ -9,4 +9,4 @@ faults:
     for: 800ms
 workload:
   - {op: c1#1, transfer: {a1: -21, a5: 17, a2: 4}, at: 0s}
-expect: {verdict: violated, properties: {twopc.no-reversal: violated, progress: unknown, twopc.agreement: violated, panic: violated}, near: {broken: 43, of: 100, distinct: true}, seeds: {broken: 3, of: 4, distinct: true, failed: [4, 2, 3], params: {participants: 4, clients: 4, accounts: 6, ops: 80, audits: 2, width: 5, decisions: backup, peers: true, batch: 1, snapshots: 0}}, original: found.yaml, hash: 4907fc4a36b32be9, build: merged.exe, plan: ca03930e933308c6}
+expect: {verdict: violated, properties: {twopc.no-reversal: violated, progress: unknown, twopc.agreement: violated, panic: violated}, near: {broken: 43, of: 100, distinct: true}, seeds: {broken: 3, of: 4, distinct: true, failed: [4, 2, 3], params: {participants: 4, clients: 4, accounts: 6, ops: 80, audits: 2, width: 5, decisions: backup, peers: true, batch: 1, snapshots: 0}}, tested: [checker, property, witness, "operation audit", "operation transfer"], original: found.yaml, hash: 4907fc4a36b32be9, build: merged.exe, plan: ca03930e933308c6}

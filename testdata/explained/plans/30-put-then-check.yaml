@@ -1,10 +1,10 @@
 version: 1
 scenario: lock
 params: {clients: 2, locks: 2, ops: 80, ttl: 1s, bound: 50000, snapshots: 0, late: false}
-seed: 177
+seed: 161
 calm: true
 faults: []
 workload:
   - {op: c1#1, try: {lock: l1}, at: 0s}
   - {op: c2#1, acquire: {lock: l1, wait: 349.266132ms}, at: 40ms}
-expect: {verdict: violated, properties: {lock.owner-removes: violated, lock.failed-try-changes-nothing: violated}, near: {broken: 88, of: 100, distinct: true}, seeds: {broken: 3, of: 3, distinct: true, failed: [1, 2, 3], params: {clients: 4, locks: 2, ops: 80, ttl: 1s, bound: 50000, snapshots: 0, late: false}}, original: found.yaml, hash: cfc2bef1a351ddb5, build: merged.exe, plan: acc94e5f7e83316d}
+expect: {verdict: violated, properties: {lock.owner-removes: violated, lock.failed-try-changes-nothing: violated}, near: {broken: 90, of: 100, distinct: true}, seeds: {broken: 3, of: 3, distinct: true, failed: [1, 2, 3], params: {clients: 4, locks: 2, ops: 80, ttl: 1s, bound: 50000, snapshots: 0, late: false}}, tested: [checker, property, witness, restart, "operation acquire", "operation release", "operation try"], original: found.yaml, hash: c256cb78120db48f, build: merged.exe, plan: 2182ff86f0c605ae}

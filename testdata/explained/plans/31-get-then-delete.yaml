@@ -7,4 +7,4 @@ faults: []
 workload:
   - {op: c1#1, acquire: {lock: l2, wait: 909.587377ms}, at: 200ms}
   - {op: c2#1, release: {lock: l2}, at: 200ms}
-expect: {verdict: violated, properties: {lock.owner-removes: violated, linearizable: violated}, near: {broken: 45, of: 100, distinct: true}, seeds: {broken: 3, of: 6, distinct: true, failed: [3, 2, 6], params: {clients: 4, locks: 2, ops: 80, ttl: 1s, bound: 50000, snapshots: 0, late: false}}, original: found.yaml, hash: 1d96e2cce254ec2e, build: merged.exe, plan: 65caae422e9f4e6b}
+expect: {verdict: violated, properties: {lock.owner-removes: violated, linearizable: violated}, near: {broken: 45, of: 100, distinct: true}, seeds: {broken: 3, of: 6, distinct: true, failed: [3, 2, 6], params: {clients: 4, locks: 2, ops: 80, ttl: 1s, bound: 50000, snapshots: 0, late: false}}, tested: [checker, property, witness, restart, "operation acquire", "operation inspect", "operation release", "operation try"], original: found.yaml, hash: 1d96e2cce254ec2e, build: merged.exe, plan: 65caae422e9f4e6b}

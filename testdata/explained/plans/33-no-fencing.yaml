@@ -8,4 +8,4 @@ faults:
     at: 176.660902ms
     for: 1.06s
 workload: drawn
-expect: {verdict: violated, properties: {lock.no-stale-write: violated}, near: {broken: 12, of: 100, distinct: true}, seeds: {broken: 3, of: 3, distinct: true, failed: [1, 2, 3], params: {clients: 4, locks: 2, ops: 120, ttl: 1s, bound: 50000, snapshots: 0, pauses: 3}}, original: found.yaml, hash: cf3213de4d7414a2, build: merged.exe, plan: a15d918c30656d26}
+expect: {verdict: violated, properties: {lock.no-stale-write: violated}, near: {broken: 12, of: 100, distinct: true}, seeds: {broken: 3, of: 3, distinct: true, failed: [1, 2, 3], params: {clients: 4, locks: 2, ops: 120, ttl: 1s, bound: 50000, snapshots: 0, pauses: 3}}, tested: [checker, property, witness, races, restart, "operation acquire", "operation inspect", "operation release", "operation try"], original: found.yaml, hash: cf3213de4d7414a2, build: merged.exe, plan: a15d918c30656d26}

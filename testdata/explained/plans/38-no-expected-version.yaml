@@ -5,4 +5,4 @@ seed: 12
 calm: true
 faults: []
 workload: {c1: 0, c2: 2, c3: 2}
-expect: {verdict: violated, properties: {no-lost-update: violated}, near: {broken: 24, of: 100, distinct: true}, seeds: {broken: 3, of: 3, distinct: true, failed: [1, 2, 3], params: {nodes: 3, clients: 3, streams: 3, ops: 150, snapshots: 0}}, original: found.yaml, hash: 56f7c1ad46388391, build: merged.exe, plan: d22f57b3dc685285}
+expect: {verdict: violated, properties: {no-lost-update: violated}, near: {broken: 24, of: 100, distinct: true}, seeds: {broken: 3, of: 3, distinct: true, failed: [1, 2, 3], params: {nodes: 3, clients: 3, streams: 3, ops: 150, snapshots: 0}}, tested: [checker, property, witness, races, restart, "operation append", "operation read"], original: found.yaml, hash: 56f7c1ad46388391, build: merged.exe, plan: d22f57b3dc685285}

@@ -14,4 +14,4 @@ workload:
   - {op: c1#1, put: {key: k5}, at: 0s}
   - {op: c2#1, delete: {key: k5}, at: 80ms}
   - {op: c1#2, get: {key: k5}, at: 150ms}
-expect: {verdict: violated, properties: {regular: violated}, near: {broken: 66, of: 75, distinct: true}, seeds: {broken: 1, of: 27, distinct: true, failed: [11], params: {nodes: 5, clients: 3, keys: 5, ops: 150, crashes: false}}, original: found.yaml, hash: e5c558771501cdbe, build: merged.exe, plan: 8818649e8bbdc911}
+expect: {verdict: violated, properties: {regular: violated}, near: {broken: 66, of: 75, distinct: true}, seeds: {broken: 1, of: 27, distinct: true, failed: [11], params: {nodes: 5, clients: 3, keys: 5, ops: 150, crashes: false}}, tested: [checker, property, witness, races, restart, "operation delete", "operation get", "operation put"], original: found.yaml, hash: e5c558771501cdbe, build: merged.exe, plan: 8818649e8bbdc911}

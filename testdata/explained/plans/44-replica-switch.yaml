@@ -20,4 +20,4 @@ workload:
   - {op: c2#16, delete: {key: k2}, at: 980ms}
   - {op: c2#18, get: {key: k1}, at: 1.03s}
   - {op: c3#21, get: {key: k2}, at: 1.06s}
-expect: {verdict: violated, properties: {sequential: violated}, near: {broken: 0, of: 100, distinct: true}, seeds: {broken: 3, of: 8, distinct: true, failed: [3, 7, 8], params: {nodes: 3, clients: 3, keys: 3, ops: 300}}, original: found.yaml, hash: bc76b76e06fc8f53, build: merged.exe, plan: eeb726d3a2295fd3}
+expect: {verdict: violated, properties: {sequential: violated}, near: {broken: 0, of: 100, distinct: true}, seeds: {broken: 3, of: 8, distinct: true, failed: [3, 7, 8], params: {nodes: 3, clients: 3, keys: 3, ops: 300}}, tested: [checker, property, witness, races, restart, "operation delete", "operation get", "operation put"], original: found.yaml, hash: bc76b76e06fc8f53, build: merged.exe, plan: eeb726d3a2295fd3}
