@@ -31,15 +31,13 @@
 //
 // A liveness violation of guests also has its chain of waits, if the trace has the snapshot that package run takes.
 //
-// Explanations tell their steps in more detail, by Teller.Elaborate.
-//
 // # Stories of services
 //
 // The summary of a run with many faults has room for only a few. It prefers the last crash of the node that fails, the
 // crash of a process that had handled missing work, and for `recovers` the faults of the failing episode. If a process
 // panics or exits, a loss on another disk is shown only if messages lead from there to that process.
 //
-// Several faults may share a row, divided by |. The phrases in a row mean:
+// The phrases in a row mean:
 //
 //   - `on POST /charge … from queue`: the request that the node was serving when it logged the line
 //   - `on the reply of db to INSERT …`: the line followed a reply to the node's own request
@@ -55,8 +53,6 @@
 //   - `without sending a request`: the client had the result by itself, as from a cache
 //   - `12 times from 3.003s to 9.108s`: the row stands for 12 equal events
 //   - `one of 12 like it from 3.003s to 9.108s`: the row stands for 12 events that differ, as in a number or the sender
-//   - `the run also fails without it`, `without it the run fails in another way`: the fault is not needed, or its removal
-//     leaves another violation
 //   - (binary#3fa1): binary data; equal bytes have the same tag
 //   - `96 B`: a message of that length, which cannot be decoded
 //   - `…`: a cut in a long text; the trace in the HTML report has more
@@ -67,6 +63,4 @@
 //   - Replies of Redis, PostgreSQL, HTTP/1.1 and net/rpc are matched with their requests, also in pipelines. Others are matched only
 //     if their order is certain, and never over UDP.
 //   - The usual lines of a start-up are left out, and a traceback is one row. The transcript has every line.
-//   - Only the main events get a fail rate, from few reruns. Those reseed the network and the disks, but not a guest that
-//     has already booted.
 package story

@@ -140,7 +140,7 @@ func lostByRestart(c replicaChange) string {
 	if c.Now.TermNumber() < c.Was.TermNumber() {
 		lost = append(lost, "term "+c.Was.Term)
 	}
-	if vote := c.Was.VotedFor; vote != 0 && c.Now.Term == c.Was.Term && c.Now.Vote != c.Was.Vote {
+	if vote := c.Was.VotedFor; vote != 0 && c.Now.TermNumber() <= c.Was.TermNumber() && c.Now.Vote != c.Was.Vote {
 		lost = append(lost, fmt.Sprint("its vote for ", vote))
 	}
 	if c.Now.LastIndex() < c.Was.LastIndex() {

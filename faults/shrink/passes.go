@@ -19,6 +19,7 @@ func (s *searcher) descend() {
 		before = s.weight(&s.best)
 		s.calm()
 		s.fewerFaults()
+		s.joinCrashes()
 		s.fewerOperations()
 		s.smallerWorlds()
 		s.milder()
@@ -81,6 +82,40 @@ func (s *searcher) fewerFaults() {
 	}
 	s.drop(slack, func(p *faults.Plan) int { return len(p.Faults) }, func(p *faults.Plan, from, to int) { p.Faults = slices.Delete(p.Faults, from, to) })
 	s.drop(slack, func(p *faults.Plan) int { return len(p.Overrides) }, func(p *faults.Plan, from, to int) { p.Overrides = slices.Delete(p.Overrides, from, to) })
+}
+
+// joinCrashes makes one fault of the crashes that differ only in their nodes, if runs are costly.
+func (s *searcher) joinCrashes() {
+	for i := 0; s.ownWorkload() && i < len(s.best.Plan.Faults); i++ {
+		if p, ok := withCrashesJoined(s.best.Plan, i); ok {
+			s.try(p, anyWeight)
+		}
+	}
+}
+
+// withCrashesJoined gives the i-th fault the nodes of all later ones that are the same crash at the same time.
+func withCrashesJoined(p faults.Plan, i int) (_ faults.Plan, ok bool) {
+	first := p.Faults[i]
+	crash, isCrash := first.Fault.(faults.Crash)
+	if !isCrash || crash.BeforeEffect != 0 || len(crash.Target.Known()) == 0 {
+		return p, false
+	}
+	nodes := slices.Clone(crash.Target.Known())
+	p = p.Clone()
+	for j := len(p.Faults) - 1; j > i; j-- {
+		e := p.Faults[j]
+		other, isCrash := e.Fault.(faults.Crash)
+		together := e.At == first.At && e.After == first.After && e.Moment == first.Moment && e.For == first.For
+		if isCrash && together && other.Model == crash.Model && other.BeforeEffect == 0 && len(other.Target.Known()) > 0 {
+			nodes = append(nodes, other.Target.Known()...)
+			p.Faults = slices.Delete(p.Faults, j, j+1)
+			ok = true
+		}
+	}
+	slices.Sort(nodes)
+	crash.Target = faults.On(slices.Compact(nodes)...)
+	p.Faults[i].Fault = crash
+	return p, ok
 }
 
 func (s *searcher) fewerOperations() {

@@ -43,7 +43,6 @@ const (
 
 	// Seeds and reports.
 	RunMoreSeeds
-	SeeWholeTexts
 
 	// Nodes.
 	MountLibrary
@@ -184,10 +183,6 @@ var wordings = [...]struct{ goTest, compose, historyFile string }{
 	RunMoreSeeds: {
 		goTest:  "SIM_SEEDS or SIM_TIME runs more",
 		compose: "--seeds or --for runs more",
-	},
-	SeeWholeTexts: {
-		goTest:  "the trace in the report has more of each text",
-		compose: "'simctl replay' shows more of each text",
 	},
 	MountLibrary: {
 		goTest:  "mount the folder of that library",

@@ -15,6 +15,7 @@ import (
 	"distsim/faults/planfile"
 	"distsim/sim/input/escape"
 	"distsim/sim/run"
+	"distsim/sim/run/outline"
 	"distsim/sim/run/page"
 	"distsim/sim/run/triage"
 )
@@ -43,6 +44,9 @@ func (r *runner) filesOf(o *Outcome, plan string) files {
 	o.file = plan
 	report := page.Run{Title: fmt.Sprintf("%s, seed %d", r.site.test, o.Plan.Seed), Result: o.record, Stories: o.stories,
 		Debug: r.site.debug(plan, o.Result, o.step()), Again: o.again, Account: o.account}
+	if told, _ := o.outlined(); told != nil {
+		report.Stories = outline.First(told, o.stories)
+	}
 	if s := o.small; s != nil && !s.shrunk { // the run itself is explained
 		explained := (&triage.Failure{Small: s.run, Why: s.why}).Page("")
 		report.Why, report.Stories, report.Account = explained.Why, explained.Stories, explained.Account
@@ -121,7 +125,7 @@ func (o *Outcome) footer(own files, notes string) string {
 	}
 	shown, about := own, notes
 	if s.shrunk {
-		shown, about = s.files, fitted(o.outsideModel()+notes)+own.problem
+		shown, about = s.files, fitted(o.outsideModel()+notes, textWidth)+own.problem
 	}
 	details := input + labelled("params", s.params)
 	switch {

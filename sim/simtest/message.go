@@ -10,7 +10,6 @@ import (
 
 	"distsim/checker"
 	"distsim/checker/story"
-	"distsim/internal/advice"
 	"distsim/internal/guests/activity"
 	"distsim/internal/guests/guesttrace"
 	"distsim/internal/planning/faultkind"
@@ -60,19 +59,21 @@ func (o *Outcome) write(whole bool, width int) string {
 	default:
 		m.failure(o.Findings[0], whole)
 	}
+	if o.Failed() && o.Result.Guests.Any() && !whole { // their stacks, calls and records are long
+		return fitted(m.String(), width)
+	}
 	return m.String()
 }
 
 // failure describes a run that has no explanation.
 func (m *message) failure(first Finding, whole bool) {
 	o := m.o
-	i := slices.IndexFunc(o.stories, func(s *story.Story) bool { return s.Property == first.Property })
 	if told, f := o.outlined(); told != nil {
 		m.outline(outline.Text(told, f, m.width))
 		m.line(0, "\n%s, seed %d", first.head(), o.Plan.Seed)
 		m.age(o.Result)
 	} else {
-		m.summary(first, i)
+		m.summary(first)
 	}
 	m.evidence(first)
 	until := cmp.Or(first.Seq, o.World.Trace().Len)
@@ -89,11 +90,11 @@ func (m *message) failure(first Finding, whole bool) {
 	m.WriteString(indented("  ", o.facts()))
 }
 
-// outlined is the outline of a failed run and its finding; nil for guests with sockets, or without records.
+// outlined is the outline of a failed run and its finding; nil without records.
 func (o *Outcome) outlined() (*story.Story, *run.Finding) {
 	r := cmp.Or(o.record, o.Result)
 	i := slices.IndexFunc(r.Findings, func(f run.Finding) bool { return f.Property == o.Findings[0].Property })
-	if i < 0 || o.stories == nil || r.Guests.Sockets() {
+	if i < 0 || o.stories == nil {
 		return nil, nil
 	}
 	if o.outline != nil {
@@ -102,52 +103,29 @@ func (o *Outcome) outlined() (*story.Story, *run.Finding) {
 	return outline.Of(reduce.Subject{}, r, o.Findings[0].Property, outline.Options{}), &r.Findings[i]
 }
 
-// summary describes a failure without an outline, by its story at an index, if that is not negative.
-func (m *message) summary(first Finding, i int) {
-	o := m.o
-	if i >= 0 {
-		m.headline(o.stories[i].Headline)
-		m.waits(o.stories[i].Waits)
+// summary describes a failure without an outline.
+func (m *message) summary(first Finding) {
+	m.line(0, "%s, seed %d", first.head(), m.o.Plan.Seed)
+	m.age(m.o.Result)
+	m.mistakes(1)
+	if m.o.modified != "" {
+		m.line(1, "%s", m.o.modified)
 	}
-	m.line(0, "%s, seed %d", first.head(), o.Plan.Seed)
-	m.age(o.Result)
-	last := ""
-	if i >= 0 {
-		clock := phrase.Clock(o.stories[i].Steps, func(s story.Step) int64 { return s.AtNS })
-		for _, s := range o.stories[i].Steps {
-			m.step(s.Impossible, clock(s.AtNS), wallclock.After(withNote(s.Text, s.Note), s.Clocks))
-			last = s.Text
-		}
-	} else {
-		m.mistakes(1)
-		if o.modified != "" {
-			m.line(1, "%s", o.modified)
-		}
-	}
-	if told := story.OfResult(checker.Result{Verdict: first.Verdict, Detail: first.Detail, Ops: first.Ops, Cycle: first.Cycle}); told.Cycle != nil {
-		m.cycle(told.Cycle, told.Meaning)
-	} else if rest, adds := strings.CutPrefix(first.Detail, last+"; "); adds && o.Result.Guests.Any() {
-		m.line(1, "%s", rest)
-	} else if !o.tells(last, first.Detail) {
+	told := story.OfResult(checker.Result{Verdict: first.Verdict, Detail: first.Detail, Ops: first.Ops, Cycle: first.Cycle})
+	if told.Cycle == nil {
 		m.line(1, "%s", first.Detail)
+		return
 	}
-	if i >= 0 && o.Result.Guests.Sockets() && slices.ContainsFunc(o.stories[i].Steps, func(s story.Step) bool { return strings.Contains(s.Text+s.Note, "…") }) {
-		m.line(1, "%s", m.cutNote())
+	for _, line := range append(told.Cycle.Lines(), told.Meaning) {
+		m.line(0, "%s", line)
 	}
-}
-
-// headline is the first line of a report without an outline.
-func (m *message) headline(text string) {
-	m.line(0, "%s (%s)", text, m.o.Findings[0].Property)
-	m.warnings()
-	m.line(0, "")
 }
 
 // warnings may account for the whole failure.
 func (m *message) warnings() {
 	m.mistakes(0)
 	if m.o.modified != "" {
-		m.line(0, "%s", inLines(m.o.modified, 1))
+		m.line(0, "%s", strings.ReplaceAll(m.o.modified, "\n", " "))
 	}
 }
 
@@ -159,22 +137,6 @@ func (m *message) mistakes(depth int) {
 		if x.Text != m.o.Findings[0].Detail {
 			m.line(depth, "check this first: %s", x.Text)
 		}
-	}
-}
-
-// tells reports whether a step makes a line for the detail needless. Without guests the detail appears
-// exactly as it is, since tests look for their own errors in a report.
-func (o *Outcome) tells(step, detail string) bool {
-	if o.Result.Guests.Any() {
-		return strings.Contains(strings.ToLower(step), strings.ToLower(detail))
-	}
-	return strings.HasPrefix(step, detail)
-}
-
-// waits writes the chain of waits, if there is one.
-func (m *message) waits(waits []story.Wait) {
-	for _, line := range story.WaitLines(waits) {
-		m.line(0, "%s", line)
 	}
 }
 
@@ -190,23 +152,6 @@ func (m *message) age(r *run.Result) {
 	if c := r.Coverage; c != nil && c.Started != nil && c.Started.Aged > 0 {
 		m.line(1, "the servers were first left idle for %v on purpose, to reach their timers", time.Duration(c.Started.OldestNS))
 	}
-}
-
-// explanationLines bounds the description of an explained run, up to its unusual steps.
-const explanationLines = 16
-
-// cutNote says where the rest of the texts of guests is.
-func (m *message) cutNote() string {
-	return "… marks a cut; " + advice.SeeWholeTexts.For(m.o.audience) + "."
-}
-
-// step writes one event; ✗ is at the violation.
-func (m *message) step(violation bool, at, text string) {
-	sign := " "
-	if violation {
-		sign = "✗"
-	}
-	m.line(0, "%s %s  %s", sign, at, text)
 }
 
 // facts are the lines that end the description of a failed run: its other findings and its trace hash.

@@ -22,7 +22,6 @@ import (
 	"distsim/sim/run/outline"
 	"distsim/sim/run/reduce"
 	"distsim/sim/run/triage"
-	"distsim/sim/transcript/phrase"
 )
 
 const (
@@ -42,63 +41,6 @@ type small struct {
 	brief  bool        // the steps are of code that the test's author has not written, and are left out
 
 	unfinished, resume string // lines about the steps that were cut short, and the command that goes on
-}
-
-// waysToPass completes "The run passes": without each needed fault, and with the nearest change.
-func (s *small) waysToPass() (ways []string) {
-	shown := 0
-	for _, step := range s.why.Steps {
-		kind := s.faultKind(step)
-		if kind == "" {
-			continue
-		}
-		shown++
-		if step.Without == causes.Needed && step.Instead == "" {
-			ways = append(ways, fmt.Sprintf("without the %s at %s", kind, phrase.Seconds(step.AtNS)))
-		}
-	}
-	const mostNamed = 4
-	switch {
-	case shown > 1 && len(ways) == shown && s.why.MoreFaults > 0:
-		ways = []string{"without any one of the faults shown"}
-	case shown > 1 && len(ways) == shown:
-		ways = []string{"without any one of these faults"}
-	case len(ways) > mostNamed:
-		ways = []string{"without any one of the faults at " + s.neededAt()}
-	}
-	if n := s.why.Nearest; n != nil {
-		ways = append(ways, "if "+n.Text)
-	}
-	return ways
-}
-
-// faultKind is the noun for the fault of a step; "" if it is none.
-func (s *small) faultKind(step causes.Step) string {
-	for _, f := range s.run.Trace.Struck {
-		if (f.Fault == step.Record || f.Send == step.Record && step.Fault) && !step.Impossible {
-			return faultNoun(f)
-		}
-	}
-	return ""
-}
-
-// faultNoun calls a terminate by its signal, which a Compose service chooses.
-func faultNoun(f sim.Struck) string {
-	if _, signals, ok := strings.Cut(f.Words, " sent "); ok && f.Kind == "terminate" {
-		return signals
-	}
-	return strings.NewReplacer("kill_child", "kill", "terminate", "stop signal", "_connection", "", "_", " ").Replace(f.Kind)
-}
-
-// neededAt lists the times of the faults without which the run passes.
-func (s *small) neededAt() string {
-	var times []string
-	for _, step := range s.why.Steps {
-		if s.faultKind(step) != "" && step.Without == causes.Needed && step.Instead == "" {
-			times = append(times, phrase.Seconds(step.AtNS))
-		}
-	}
-	return strings.Join(times, ", ")
 }
 
 // stack is that of the explained panic; "" for any other violation.
@@ -156,7 +98,7 @@ func (o *Outcome) mayRerun() bool {
 
 // listSteps adds the outline and the account of a replayed failure to its outcome.
 func (r *runner) listSteps(t testing.TB, o *Outcome) {
-	if !o.mayRerun() || o.Result.Guests.Sockets() {
+	if !o.mayRerun() {
 		return
 	}
 	apart(func() {

@@ -7,11 +7,8 @@ import (
 	"testing"
 	"time"
 
-	"distsim/faults"
 	"distsim/internal/dev/reporttest"
 	"distsim/sim"
-	"distsim/sim/run"
-	"distsim/sim/run/causes"
 )
 
 type (
@@ -99,53 +96,6 @@ func TestFailingSavedPlanIsShrunkAndExplained(t *testing.T) {
 
 func TestFailureNamesAMissingSyncDir(t *testing.T) {
 	newModule(t).fails(t, "nameless", "", `the crash erased the new file "value": no env.SyncDir followed`)
-}
-
-// The longest explanation has a set-up, eight steps, a warning, and a violation of many lines.
-func TestExplanationHasAtMost16Lines(t *testing.T) {
-	why := &causes.Explanation{Headline: "Headline", Detail: strings.Repeat("line\n", 30) + "last", Nearest: &causes.Nearest{Text: "it is"},
-		Setup: make([]causes.Step, 3), Steps: make([]causes.Step, 8), Plan: faults.Plan{Seed: 7}}
-	m := &message{o: &Outcome{Plan: faults.Plan{Seed: 1}, Findings: []Finding{{Property: "check"}}, modified: "a message\nwas modified"}}
-	m.explanation(&small{why: why, run: &run.Result{Trace: &sim.Trace{}}, shrunk: true})
-	if n := strings.Count(m.String(), "\n"); n != 16 {
-		t.Errorf("%d lines, want 16:\n%s", n, m.String())
-	}
-	contains(t, m.String(), "line last\n", "shrinking changed the seed to 7")
-}
-
-func TestWaysToPassNameOnlyFaultsWithoutWhichTheRunPasses(t *testing.T) {
-	crash := causes.Step{AtNS: 1e9, Record: 1, Fault: true, Without: causes.Needed}
-	hold := causes.Step{AtNS: 2e9, Record: 3, Fault: true, Without: causes.Needed}
-	spare, other := hold, hold
-	spare.Without, other.Instead = causes.Irrelevant, "panic"
-	trace := &sim.Trace{Struck: []sim.Struck{{Fault: 1, Kind: "crash"}, {Fault: 2, Send: 3, Kind: "hold_connection"}}}
-	for _, c := range []struct {
-		why  causes.Explanation
-		want string
-	}{
-		{causes.Explanation{Steps: []causes.Step{crash, hold}}, "without any one of these faults"},
-		{causes.Explanation{Steps: []causes.Step{crash, hold}, MoreFaults: 1}, "without any one of the faults shown"},
-		{causes.Explanation{Steps: []causes.Step{crash, spare}}, "without the crash at 1.000s"},
-		{causes.Explanation{Steps: []causes.Step{crash, other}}, "without the crash at 1.000s"},
-		{causes.Explanation{Steps: []causes.Step{hold}}, "without the hold at 2.000s"},
-	} {
-		s := small{why: &c.why, run: &run.Result{Trace: trace}}
-		if got := strings.Join(s.waysToPass(), ", or "); got != c.want {
-			t.Errorf("got %q, want %q", got, c.want)
-		}
-	}
-}
-
-func TestUnusualStepsOfGuestsGiveWayToTheRest(t *testing.T) {
-	s := &small{why: &causes.Explanation{Unusual: &causes.Unusual{Steps: make([]causes.UnusualStep, 3)}}, run: &run.Result{}}
-	s.run.Guests.Go = true
-	for above, want := range map[int]int{22: 30, 23: 29, 27: 27} {
-		m := &message{}
-		m.WriteString(strings.Repeat("\n", above))
-		if got := above + strings.Count(m.unusual(s, m.room("")), "\n"); got != want {
-			t.Errorf("below %d lines the unusual steps end at line %d, want %d", above, got, want)
-		}
-	}
 }
 
 func TestAssertionInAnImpossibleScheduleIsTakenBack(t *testing.T) {

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"slices"
-	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -16,6 +15,7 @@ import (
 	"distsim/cmd/simctl/internal/subject"
 	"distsim/faults/shrink"
 	"distsim/internal/failure/shrunk"
+	"distsim/internal/guests/guesttrace"
 	"distsim/internal/trace/nodenames"
 	"distsim/scenarios"
 	"distsim/sim/run"
@@ -46,25 +46,16 @@ func (a *app) explain() *cobra.Command {
 operations, the changes of state that matter, and the violation (✗). Reruns test that those faults
 are enough, and that each is needed; the line below the outline says with what result.
 
-For your own handlers, up to three hints (?) follow: the most unusual steps that the outline lacks.
+For your own code, up to three hints (?) follow: the most unusual steps that the outline lacks.
 They come from a comparison with passing runs, and most are not the faulty step. -v adds the statistics.
 
 --steps adds every delivery, timer, crash and restart, with the fields that it changed (old→new)
 and what it wrote and sent. A liveness violation then also shows the steps that repeat, and the
 state of the healthy servers. The steps always follow if the bug needs one exact order of events.
 
-A run with guests gets a table of its main events. To test each listed fault and operation, the
-run is repeated without it:
-
-  needed     yes: removing this event makes the run pass; timing: it then fails later;
-             1 of 3: it passes only without all three events of this kind;
-             blank: it still fails, or that was not tried
-  fail rate  the share of reruns that still fail, with the same faults but new randomness
-             after this event; 0% is shown only just before the rate rises
-  ●          from here on all of them fail; not shown if they do from the first event on
-
-Up to three unusual steps follow such a table: those that most failing runs have and passing
-runs lack, with the counts. They are hints, not tested causes.
+Programs with sockets get the same outline, from their calls and log lines. Their reruns are costly,
+so the line below it may say that not all faults were tested. A plan that is already shrunk is
+explained as it is, unless -o is given. --json adds the results of further reruns.
 
 --against also runs the shrunk plan without the bug, and shows the first step that differs and
 later ones that lead to the failure. Its argument is a git revision or a folder with other
@@ -166,7 +157,7 @@ func (a *app) reportExplained(r *failure.Report, f *explainFlags) (err error) {
 	if r.Saved() {
 		doc.file = cmp.Or(r.File, r.From.Path)
 	}
-	doc.kept = r.Search.Runs == 1 && !r.Search.CutShort && !r.Small.Guests.Any()
+	doc.kept = r.Search.Runs == 1 && !r.Search.CutShort
 	if r.Before != nil {
 		doc.StepsBefore = r.Before.Steps
 	}
@@ -243,32 +234,24 @@ func (a *app) showExplained(x *explained, format string) error {
 	return nil
 }
 
-// showExplanation prints the outline and the steps, or the table of guests.
+// showExplanation prints the outline, the hints and the steps.
 func (a *app) showExplanation(x *explained) {
 	width := cmp.Or(a.term.width, outline.Width)
-	if text := x.Outline(width); text != "" {
-		a.out.printf("%s", text)
-		a.paragraph(x.origin())
-		a.out.printf("%s", x.Hints(width))
-		if steps := x.Account.Section("Shrunk counterexample", width); steps != "" && x.listsSteps() {
-			a.out.printf("\n%s", steps)
-		}
-		switch {
-		case x.Account == nil || x.of.Probed():
-			a.out.printf("%s", x.Unusual.Text(width))
-		case a.verbose && x.Unusual != nil:
-			a.out.printf("%s", (&causes.Unusual{Steps: x.Unusual.Hints}).Text(width))
-		}
-		return
+	a.out.printf("%s", x.Outline(width))
+	a.paragraph(x.origin())
+	for _, line := range guesttrace.Appendix(x.run.Trace, 0) {
+		a.out.printf("%s\n", printable(line))
 	}
-	told := *x.Explanation
-	if x.Against != nil && x.Against.Step != nil { // which says more than what would have saved the run
-		told.Nearest = nil
+	a.out.printf("%s", x.Hints(width))
+	if steps := x.Account.Section("Shrunk counterexample", width); steps != "" && x.listsSteps() {
+		a.out.printf("\n%s", steps)
 	}
-	var text strings.Builder
-	_ = told.WriteText(&text, a.term.width) // a Builder cannot fail
-	headline, rest, _ := strings.Cut(text.String(), "\n")
-	a.out.printf("%s\n%s\n%s", headline, x.origin(), rest)
+	switch {
+	case x.of.Probed() || a.verbose && x.Account == nil:
+		a.out.printf("%s", x.Unusual.Text(width))
+	case a.verbose && x.Unusual != nil:
+		a.out.printf("%s", (&causes.Unusual{Steps: x.Unusual.Hints}).Text(width))
+	}
 }
 
 // listsSteps reports whether they were asked for, or the plan pins their order.

@@ -14,6 +14,8 @@ import (
 	"distsim/cmd/simctl/internal/subject"
 	"distsim/scenarios"
 	"distsim/sim/input/escape"
+	"distsim/sim/run"
+	"distsim/sim/run/outline"
 )
 
 // writeJUnit carries out --junit. The hunt is one test case, and each cause of failures is another.
@@ -29,8 +31,12 @@ func (a *app) writeJUnit(s *subject.Subject, rep *scenarios.HuntReport, v verdic
 	}
 	suite := gotest.Result{Name: s.Label, Action: whole.Action, Elapsed: whole.Elapsed, Tests: []gotest.Result{whole}}
 	addCause := func(name string, x *scenarios.Failure) {
+		summary := t.summaries[x]
+		if rep.Test == nil && !a.interrupted() {
+			summary = outlineOf(s, x)
+		}
 		suite.Tests = append(suite.Tests, gotest.Result{Name: caseName(suite.Tests, name, x), Action: gotest.Fail, Message: "seed " + failureLine(*x),
-			Output: escape.Text(t.summaries[x] + strings.Join(a.nextSteps(rep, x), "\n"))})
+			Output: escape.Text(summary + strings.Join(a.nextSteps(rep, x), "\n"))})
 	}
 	for _, c := range rep.Causes {
 		addCause(c.Name, failure.SmallestOf(rep, c))
@@ -46,6 +52,22 @@ func (a *app) writeJUnit(s *subject.Subject, rep *scenarios.HuntReport, v verdic
 		return in("--junit", err)
 	}
 	return nil
+}
+
+// outlineOf runs a failing plan again for the text of its outline; "" if that run has none.
+func outlineOf(s *subject.Subject, x *scenarios.Failure) string {
+	if x.Property == run.HangProperty || x.Property == run.DeterministicProperty { // another run would not end, or not be the same
+		return ""
+	}
+	again, err := s.Scenario.Run(x.Plan, scenarios.Options{Records: true})
+	if err != nil || again.Result.Headline() == nil {
+		return ""
+	}
+	stories := failure.Stories(s.Scenario, again.Result)
+	if len(stories) == 0 {
+		return ""
+	}
+	return outline.Text(stories[0], again.Result.Headline(), outline.Width)
 }
 
 // caseName is the broad name of a cause, or its narrow name if an earlier test case has the broad one.

@@ -26,7 +26,7 @@ type Options struct {
 
 	Scenario *scenarios.Scenario // of the run, for what-if commands; nil: there are none
 
-	// Account lists the steps up to the violation of a property. If it or its result is nil, the summary has the main events.
+	// Account lists the steps up to the violation of a property. They follow the outline, whose faults are only tested if Account is set.
 	Account func(r *run.Result, property string) *account.Account
 }
 

@@ -1,13 +1,17 @@
 package step
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"distsim/checker/explain"
-	"distsim/internal/trace/wallclock"
+	"distsim/checker/story"
 	"distsim/sim"
 	"distsim/sim/run/account"
+	"distsim/sim/run/outline"
+	"distsim/sim/run/reduce"
 )
 
 // mostReasons is how many records of a slice are told without being asked for all.
@@ -96,31 +100,40 @@ func (p *path) fullName(id sim.NodeID, field string) string {
 	return field
 }
 
-// story is the run in a few steps, with the records to go to.
+// story prints the outline of a failure, or the summary of a run that passes, with the records to go to.
 func (s *Session) story(args []string) error {
 	if err := none(args); err != nil {
 		return err
 	}
-	stories := s.now.result.Stories()
+	r := s.now.result
+	stories := r.Stories()
 	if len(stories) == 0 {
 		return fmt.Errorf("there is no summary, because the verdict is inconclusive")
 	}
-	s.say("", "%s:", stories[0].Headline)
-	if a := s.shortAccount(stories[0].Property); a != nil {
-		fmt.Fprint(s.out, a.Section("Counterexample", s.o.Width))
-		return nil
+	f := r.Headline()
+	if f == nil {
+		return withRecords(stories[0]).WriteText(s.out, s.o.Width)
 	}
-	for _, x := range stories[0].Steps {
-		mark, text := "", x.Text
-		if x.Impossible {
-			mark = "✗"
-		}
-		if x.Note != "" {
-			text += " (" + x.Note + ")"
-		}
-		s.say(s.head(mark, s.now.at(x.Record)), "%s", wallclock.After(text, x.Clocks))
+	var subject reduce.Subject
+	if s.o.Account != nil && s.o.Scenario != nil { // otherwise the run must not be repeated
+		subject = s.o.Scenario.Subject()
+	}
+	told := cmp.Or(outline.Of(subject, r, f.Property, outline.Options{}), stories[0])
+	fmt.Fprint(s.out, outline.Text(withRecords(told), f, s.o.Width))
+	if a := s.shortAccount(f.Property); a != nil {
+		fmt.Fprint(s.out, a.Section("Counterexample", s.o.Width))
 	}
 	return nil
+}
+
+// withRecords begins each step of a story with the number of its record.
+func withRecords(told *story.Story) *story.Story {
+	numbered := *told
+	numbered.Steps = slices.Clone(told.Steps)
+	for i, step := range told.Steps {
+		numbered.Steps[i].Text = fmt.Sprintf("#%d %s", step.Record, step.Text)
+	}
+	return &numbered
 }
 
 // mostSummarized is how many steps a summary lists one by one.

@@ -20,5 +20,6 @@
 //	durable.go   changes that were confirmed before they were on disk
 //	handover.go  work that a server took and then lost
 //	stops.go     crashes, exits and kills
+//	calls.go     failed calls and unread grants, for an outline
 //	repeats.go   one row for events that say the same
 package follow

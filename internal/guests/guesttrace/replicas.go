@@ -29,7 +29,7 @@ func ReplicaChanges(t *sim.Trace) (all []ReplicaChange) {
 		return nil
 	}
 	views, latest := map[sim.NodeID]Replica{}, map[sim.NodeID]ReplicaChange{}
-	records := t.Records()
+	records, replicas := t.Records(), replicasIn(t)
 	for i := range records {
 		r := &records[i]
 		if r.Kind == sim.KindBoot {
@@ -41,13 +41,27 @@ func ReplicaChanges(t *sim.Trace) (all []ReplicaChange) {
 		now, before := views[r.Node].with(r.Fields), latest[r.Node]
 		views[r.Node] = now
 		first := before.Record == nil || before.Inc != r.Inc
-		if now.Role != "" && now.Term != "" && now.Vote+now.Commit+now.Log+now.Last != "" && (first || now != before.Now) {
+		if now.Role != "" && now.Term != "" && replicas[r.Node] && (first || now != before.Now) {
 			latest[r.Node] = ReplicaChange{r, before.Now, now, first}
 			all = append(all, latest[r.Node])
 		}
 	}
 	resolveVotes(all)
 	return all
+}
+
+// replicasIn has the nodes that show a vote, a commit index or a log at some time. A restart may leave all of those empty.
+func replicasIn(t *sim.Trace) map[sim.NodeID]bool {
+	replicas, records := map[sim.NodeID]bool{}, t.Records()
+	for i := range records {
+		r := &records[i]
+		if len(r.Fields) == 0 || replicas[r.Node] {
+			continue
+		}
+		shown := Replica{}.with(r.Fields)
+		replicas[r.Node] = shown.Vote+shown.Commit+shown.Log+shown.Last != ""
+	}
+	return replicas
 }
 
 // resolveVotes sets VotedFor. A candidate's own vote shows how the program names that server.

@@ -4,17 +4,17 @@
 //	why, err := causes.Explain(subject, result, "linearizable", causes.Options{})
 //	why.WriteText(os.Stdout, 80)
 //
-// The steps are those of package outline, which tests the faults; guests with sockets have their own selection. Unless only the
+// The steps are those of package outline, which tests the faults. Unless only the
 // text is wanted, the run is also repeated without each operation and message among them, with other futures from each on,
 // which shows from where on it was too late, and with single messages that a cut link had stopped.
 //
 // The result is a function of the plan. It is meant for runs that package reduce has made small: the
 // cost is one run for each thing that is tried.
 //
-// Contents: explanation.go what an explanation is · explain.go how it is found · handlers.go from an outline ·
-// guests.go and choose.go for guests · facts.go what may be told · without.go running again without it ·
+// Contents: explanation.go what an explanation is · explain.go how it is found · outline.go from an outline ·
+// facts.go what may be told · without.go running again without it ·
 // futures.go the point of no return · nearest.go what little would have saved the run · text.go the
-// explanation as text · summary.go for a report · unusual*.go the steps that differ most from those of passing runs; see [Rank] ·
+// explanation as text · unusual*.go the steps that differ most from those of passing runs; see [Rank] ·
 // hints.go those that an outline lacks.
 //
 // # Design

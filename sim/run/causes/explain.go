@@ -22,8 +22,8 @@ type Options struct {
 	Budget uint64      // records of all runs together; 0: 5 million, or 16 million with guests (12 with a Maelstrom program), whose faults may take up to 20 million
 	Stop   func() bool // asked between runs; nil: never
 
-	// TextOnly leaves out the reruns whose results no text shows. Unless the run has guests with sockets, only the
-	// faults of its outline are then tested, and there is no Without, Seeds, Futures, NoReturn or Nearest.
+	// TextOnly leaves out the reruns whose results no text shows. Only the faults of the outline are then
+	// tested, and there is no Without, Seeds, Futures, NoReturn or Nearest.
 	TextOnly bool
 
 	// NoRates leaves out Seeds, Futures and NoReturn for guests, where their reruns are expensive.
@@ -89,7 +89,6 @@ type explainer struct {
 	slice   explain.Result
 	seen    shrink.Seen
 	facts   []fact
-	faults  []fact // with guests, once they are taken from the facts
 	o       Options
 	spent   uint64
 	runs    int
@@ -105,12 +104,8 @@ func (e *explainer) explain() *Explanation {
 	out := &Explanation{Property: e.finding.Property, Headline: told.Headline, Promise: story.Promise(e.finding.Property), Detail: e.finding.Detail,
 		Cycle: told.Cycle, Meaning: told.Meaning, Waits: told.Waits,
 		Size: Size{len(e.result.Servers), len(e.result.Clients), len(e.plan.Faults) + len(e.plan.Overrides), e.operations(), e.records()}, Plan: e.plan}
-	if e.result.Guests.Sockets() {
-		e.explainGuests(out, told)
-		out.readClocks(e.trace)
-	} else {
-		e.explainOutline(out)
-	}
+	out.guests = e.result.Guests.Sockets()
+	e.explainOutline(out)
 	out.nameNodes(nodenames.Of(e.trace))
 	return out
 }
@@ -153,7 +148,7 @@ func (e *explainer) operations() int {
 
 // over reports whether the budget is spent. With guests it must have room for a whole rerun.
 func (e *explainer) over() bool {
-	return e.spent >= e.o.Budget || e.result.Guests.Sockets() && e.spent+e.cost() > e.o.Budget || e.interrupted()
+	return e.spent >= e.o.Budget || e.result.Guests.Sockets() && e.spent+e.result.Work() > e.o.Budget || e.interrupted()
 }
 
 func (e *explainer) interrupted() bool { return e.o.Stop != nil && e.o.Stop() }

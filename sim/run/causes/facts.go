@@ -13,51 +13,9 @@ import (
 // fact is something that happened, and how a plan does without it.
 type fact struct {
 	Step
-	source  source
 	planned bool                 // it is a fault or an operation
 	drop    func(p *faults.Plan) // nil: it cannot be taken away
-	also    []string             // other nodes that took the same step
 	like    string               // what facts of one sort have in common
-}
-
-// source is why a fact was collected.
-type source int
-
-const (
-	aStep source = iota
-	inStory
-	aFault
-	theEnd
-)
-
-// collect gathers what may be told of guests: faults, the steps of the story, and restarts.
-func (e *explainer) collect(told *story.Story) {
-	e.collectFaults()
-	known := map[uint64]bool{}
-	for _, f := range e.facts {
-		known[f.Record] = true
-	}
-	add := func(s Step, from source) {
-		if known[s.Record] && from != theEnd {
-			return
-		}
-		known[s.Record] = true
-		f := fact{Step: s, source: from}
-		e.droppable(&f)
-		e.facts = append(e.facts, f)
-	}
-	for _, s := range told.Steps {
-		from := inStory
-		if s.Impossible {
-			from = theEnd
-		}
-		add(Step{AtNS: s.AtNS, Record: s.Record, Text: s.Text, Note: s.Note, Impossible: s.Impossible}, from)
-	}
-	for _, r := range e.trace.Records()[:min(e.seen.Records, e.trace.Len)] {
-		if r.Kind == sim.KindBoot && r.Inc > 1 {
-			add(Step{AtNS: int64(r.At), Record: r.Seq}, aStep)
-		}
-	}
 }
 
 // injection is a fault of the trace, and its place in the plan.
@@ -83,11 +41,10 @@ func (e *explainer) collectFaults() {
 	slices.SortFunc(struck, func(a, b injection) int { return b.entry - a.entry }) // dropping one leaves the next in its place
 	for _, f := range struck {
 		r := e.trace.At(cmp.Or(f.Send, f.Struck.Fault)) // as the story places it
-		text, note := e.teller.Event(f.Struck.Fault, e.finding.Subject)
 		drop := func(p *faults.Plan) {
 			p.Faults, p.MinChaos = slices.Delete(p.Faults, f.entry, f.entry+1), e.lasting
 		}
-		e.facts = append(e.facts, fact{Step: Step{AtNS: int64(r.At), Record: r.Seq, Text: text, Note: note}, source: aFault, planned: true, drop: drop, like: "fault"})
+		e.facts = append(e.facts, fact{Step: Step{Record: r.Seq}, planned: true, drop: drop, like: "fault"})
 	}
 }
 

@@ -63,3 +63,14 @@ func (e *explainer) foresee(steps []Step, n int) *int {
 	}
 	return &first
 }
+
+// affordable is how many reruns each of n points can have, with a fifth of the remaining budget to spare.
+func (e *explainer) affordable(n int) int {
+	const fewest = 4 // for a fail rate
+	if !e.result.Guests.Any() {
+		return futures
+	}
+	left := (e.o.Budget - min(e.spent, e.o.Budget)) / 5 * 4
+	each := left / e.result.Work() / uint64(max(n, 1))
+	return int(min(max(each, fewest), futures))
+}

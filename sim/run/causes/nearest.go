@@ -44,6 +44,9 @@ func (e *explainer) nearest() *Nearest {
 // stopped are the messages that did not arrive: those first that the end rests on, and the latest first.
 func (e *explainer) stopped() []*sim.Record {
 	var named, others []*sim.Record
+	if e.result.Guests.Sockets() { // TCP resends them
+		return nil
+	}
 	for seq := min(e.seen.Records, e.trace.Len); seq > 0; seq-- {
 		r := e.trace.At(seq)
 		if r.Fate != sim.Cut && r.Fate != sim.Lost || r.Copy != 0 || r.Kind != sim.KindSend && r.Kind != sim.KindMiss {
@@ -70,6 +73,9 @@ func (e *explainer) sooner() *Nearest {
 			}
 			p := e.plan.Clone()
 			less := planned / part
+			if less > time.Millisecond {
+				less = less.Round(time.Millisecond)
+			}
 			p.Faults[f.entry].For -= less
 			if seen, fails := e.fails(p); !fails && !seen.Open {
 				return e.shortened(f.Fault, planned-e.least(f.entry, less/2, less))

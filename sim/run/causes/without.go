@@ -2,7 +2,6 @@ package causes
 
 import (
 	"slices"
-	"strings"
 
 	"distsim/internal/planning/reruns"
 )
@@ -18,14 +17,13 @@ func (e *explainer) without(some func(*fact) bool) {
 		}
 		p := e.plan.Clone()
 		f.drop(&p)
-		e.thorough, e.violated = f.source == aFault && e.result.Guests.Sockets(), ""
+		e.thorough, e.violated = f.Fault && e.result.Guests.Sockets(), ""
 		seen, fails := e.fails(p)
 		e.thorough = false
 		switch {
 		case seen.Open:
 		case !fails && e.violated != "":
 			f.Without, f.Instead = Needed, e.violated
-			f.Note = strings.TrimPrefix(f.Note+"; without it the run fails in another way: "+e.violated, "; ")
 		case !fails:
 			f.Without = Needed
 		case seen.At > e.seen.At:
@@ -44,8 +42,8 @@ func (e *explainer) without(some func(*fact) bool) {
 
 // overFor is over, but with guests the reruns without each fault may overdraw the budget.
 func (e *explainer) overFor(f *fact) bool {
-	if f.source == aFault && e.result.Guests.Any() {
-		return e.interrupted() || e.spent > 0 && e.spent+e.cost() > max(e.o.Budget, reruns.ForFaults)
+	if f.Fault && e.result.Guests.Any() {
+		return e.interrupted() || e.spent > 0 && e.spent+e.result.Work() > max(e.o.Budget, reruns.ForFaults)
 	}
 	return e.over()
 }

@@ -25,7 +25,11 @@ func (b *builder) addFaults() {
 			continue
 		}
 		text, note := b.teller.Event(record, b.finding.Subject)
-		b.add(record, text, joined(b.skew(all[i]), note, b.prolonged(all[i]), b.dropped(all[i]), b.erased(all[i]), others[record]), ofFault)
+		note = joined(b.skew(all[i]), note, b.prolonged(all[i]))
+		if !b.sockets { // their restarts say what was erased
+			note = joined(note, b.dropped(all[i]), b.erased(all[i]))
+		}
+		b.add(cmp.Or(all[i].Send, record), text, joined(note, others[record]), ofFault)
 		b.addRestarts(all[i])
 		b.addDelayed(all[i])
 		b.addJumps(all[i])
@@ -171,7 +175,13 @@ func (b *builder) addRestarts(f story.Fault) {
 				continue
 			}
 			text, note := b.teller.Event(r.Seq, b.finding.Subject)
-			if note = joined(note, b.losses(&r)); note != "" {
+			if b.sockets {
+				note = b.teller.Elaborate(story.Step{Record: r.Seq}, b.finding.Violation).Note
+			}
+			if !strings.Contains(note, "it has lost ") {
+				note = joined(note, b.losses(&r))
+			}
+			if note != "" {
 				b.add(r.Seq, text, note, ofEffect)
 			}
 			break
@@ -191,7 +201,7 @@ func (b *builder) losses(boot *sim.Record) string {
 // addDelayed has rows for the first messages that a fault has held back or repeated, if they change their receivers.
 func (b *builder) addDelayed(f story.Fault) {
 	const most = 2
-	if !faultkind.Is(f.Kind, faultkind.HoldsBack) {
+	if !faultkind.Is(f.Kind, faultkind.HoldsBack) || b.sockets {
 		return
 	}
 	shown := 0

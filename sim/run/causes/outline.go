@@ -1,24 +1,35 @@
 package causes
 
 import (
+	"cmp"
 	"slices"
 
 	"distsim/checker/story"
 	"distsim/faults"
+	"distsim/internal/guests/guesttrace"
+	"distsim/internal/planning/reruns"
 	"distsim/sim/run"
 	"distsim/sim/run/account"
 	"distsim/sim/run/outline"
 	"distsim/sim/run/reduce"
 )
 
-// explainOutline completes the explanation of a run without sockets. Its steps are those of its outline.
+// explainOutline completes an explanation. Its steps are those of its outline.
 func (e *explainer) explainOutline(out *Explanation) {
 	const share = 4 // of the budget
+	budget := e.o.Budget/share + 1
+	if out.guests {
+		budget = max(e.o.Budget, reruns.ForFaults)
+	}
 	counted := reduce.Subject{Run: func(p faults.Plan, o run.Options) (*run.Result, error) {
 		e.runs += boolean(o.Observer == nil)
-		return e.subject.Run(p, o)
+		r, err := e.subject.Run(p, o)
+		if err == nil && out.guests {
+			e.spent += r.Work()
+		}
+		return r, err
 	}}
-	told := outline.Of(counted, e.result, e.finding.Property, outline.Options{Budget: e.o.Budget/share + 1, Stop: e.o.Stop})
+	told := outline.Of(counted, e.result, e.finding.Property, outline.Options{Budget: budget, Stop: e.o.Stop})
 	if told == nil { // the violation has no record
 		return
 	}
@@ -28,17 +39,25 @@ func (e *explainer) explainOutline(out *Explanation) {
 	if out.Account != nil {
 		out.Size.Faults = out.Account.Faults
 	}
+	if out.guests {
+		injected := len(e.injected())
+		out.Size.Faults, out.IdleFaults = injected+len(e.plan.Overrides), len(e.plan.Faults)-injected
+		out.appendix = guesttrace.Appendix(e.trace, e.finding.Seq)
+	}
 	e.takeSteps(told.Steps)
 	if !e.o.TextOnly {
-		e.without(func(*fact) bool { return true })
+		e.without(func(f *fact) bool { return f.planned || !out.guests }) // TCP resends what a rerun drops
 	}
 	slices.SortFunc(e.facts, func(a, b fact) int { return byTime(&a, &b) })
 	for _, f := range e.facts {
 		out.Steps = append(out.Steps, f.Step)
 	}
-	if !e.o.TextOnly {
-		out.Seeds = e.otherSeeds(e.affordable(2 * mostRows))
+	if !e.o.TextOnly && !(out.guests && e.o.NoRates) {
+		const seedsShare = 18 // of the remaining budget
+		out.Seeds = e.otherSeeds(e.affordable(seedsShare))
 		out.NoReturn = e.foresee(out.Steps, e.affordable(len(out.Steps)))
+	}
+	if !e.o.TextOnly {
 		out.Nearest = e.nearest()
 	}
 	out.Runs = e.runs
@@ -56,11 +75,16 @@ func (e *explainer) takeSteps(steps []story.Step) {
 			e.facts[i].Step = step
 			continue
 		}
-		f := fact{Step: step, source: inStory}
+		f := fact{Step: step}
 		e.droppable(&f)
 		if s.Fault { // an override, whose message must not be lost instead
 			f.drop, f.like = nil, ""
 		}
 		e.facts = append(e.facts, f)
 	}
+}
+
+// byTime orders facts as the trace does, but the violation comes last.
+func byTime(a, b *fact) int {
+	return cmp.Or(boolean(a.Impossible)-boolean(b.Impossible), cmp.Compare(a.Record, b.Record))
 }

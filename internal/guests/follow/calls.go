@@ -1,0 +1,175 @@
+package follow
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"distsim/internal/guests/activity"
+	"distsim/internal/guests/conns"
+	"distsim/internal/guests/words"
+	"distsim/sim"
+	"distsim/sim/transcript/phrase"
+)
+
+// A Remark is a row of an outline about one record.
+type Remark struct {
+	Record     uint64
+	Text, Note string
+}
+
+// FailedCalls tells what may have made some servers act by themselves. For each, that is its first call that fails after
+// it has received a message about an item, and then its next write, if no message has reached it in between.
+//
+//	1.0s  n2 receives from n1: Prepare c1.3
+//	2.0s  n2 cannot connect to n1:7001
+//	2.2s  n2 writes 16 bytes to "log"
+func FailedCalls(t *sim.Trace, servers []sim.NodeID, about func(text string) bool, end uint64) (all []Remark) {
+	net := conns.Of(t, t.Len)
+	for _, server := range slices.Compact(slices.Sorted(slices.Values(servers))) {
+		heard := slices.IndexFunc(net.Messages, func(m *conns.Message) bool {
+			return m.Readable != nil && m.Readable.Node == server && about(m.Text)
+		})
+		if heard < 0 || !server.IsServer() {
+			continue
+		}
+		since := net.Messages[heard].Readable
+		began, call := firstFailedCall(t, net, since, about)
+		if began == nil || began.Seq > end || began.At-since.At > longestWork {
+			continue
+		}
+		all = append(all, call)
+		if w := nextWrite(t, net, began, end); w != nil {
+			text := fmt.Sprintf("%v writes %s to %q", server, phrase.Count(int(w.K), "byte", "bytes"), t.NameOf(&w.Core))
+			all = append(all, Remark{w.Seq, text, "it has received no data since its failed call at " + phrase.Seconds(began.At)})
+		}
+	}
+	return all
+}
+
+// firstFailedCall finds a connection that a node cannot open after one of its records, or a request about an item whose
+// reply it never reads. began is nil if there is neither.
+func firstFailedCall(t *sim.Trace, net *conns.Traffic, since *sim.Record, about func(string) bool) (began *sim.Record, call Remark) {
+	isFirst := func(r *sim.Record) bool {
+		return r != nil && r.Node == since.Node && r.Seq > since.Seq && (began == nil || r.Seq < began.Seq)
+	}
+	for _, c := range net.Conns {
+		if !c.Established && isFirst(c.Opened) {
+			text := fmt.Sprintf("%v cannot connect to %v:%d", c.Client.Node, c.Server.Node, c.Server.Port)
+			began, call = c.Opened, Remark{c.Opened.Seq, text, whyNotOpened(t, c)}
+		}
+	}
+	for _, m := range net.Messages {
+		if m.ToServer && m.Asks() && isFirst(m.Sent) && about(m.Text) && !isRead(m.Reply) {
+			began, call = m.Sent, requestRemark(m)
+		}
+	}
+	return began, call
+}
+
+// isRead reports whether a reply has reached a client that still had the connection open. The reply may be nil.
+func isRead(reply *conns.Message) bool {
+	return reply != nil && reply.Readable != nil && !reply.Abandoned()
+}
+
+// requestRemark tells a request at its arrival, or else at its sending.
+func requestRemark(m *conns.Message) Remark {
+	e := &activity.Event{Record: m.Sent, Message: m}
+	if m.Arrived != nil {
+		e.Record = m.Arrived
+	}
+	text, note := e.Sentence()
+	return Remark{e.Seq, text, note}
+}
+
+// whyNotOpened says what has become of an attempt to connect.
+func whyNotOpened(t *sim.Trace, c *conns.Conn) string {
+	if c.EndArrived != nil {
+		return "the connection is refused"
+	}
+	for _, r := range slices.Backward(t.Records()[:c.Opened.Seq]) {
+		if r.Node == c.Server.Node && r.Kind == sim.KindBoot {
+			break
+		}
+		if r.Node == c.Server.Node && (r.Kind == sim.KindCrash || r.Kind == sim.KindHalt) {
+			return fmt.Sprintf("%v is down", c.Server.Node)
+		}
+	}
+	return "it gets no answer"
+}
+
+// nextWrite is the first write of data by the process of a record, unless it can read a message before that; otherwise nil.
+func nextWrite(t *sim.Trace, net *conns.Traffic, after *sim.Record, end uint64) *sim.Record {
+	for _, m := range net.Messages {
+		if r := m.Readable; r != nil && r.Node == after.Node && r.Seq > after.Seq {
+			end = min(end, r.Seq)
+		}
+	}
+	for r := after; r != nil && r.Seq < end && r.At-after.At <= longestWork; r = t.At(r.Seq + 1) {
+		if r.Kind == sim.KindWrite && r.Node == after.Node && r.Inc == after.Inc && r.K > 0 {
+			return r
+		}
+	}
+	return nil
+}
+
+// UnreadGrant tells why some clients may wait for a lock in vain. It finds the last request like theirs that has got
+// another answer, if its sender has never read that answer.
+//
+//	1.0s  c1 sends POST /acquire, and closes the connection at 1.5s
+//	1.6s  n1 receives it, and replies 200 OK
+//	9.0s  c2 sends POST /acquire, and gets 409 Conflict
+func UnreadGrant(t *sim.Trace, waiting []sim.NodeID, end uint64) []Remark {
+	const most = 8 // requests; an attempt may ask several servers
+	messages, tried := conns.Of(t, t.Len).Messages, 0
+	for _, refused := range slices.Backward(messages) {
+		if tried == most || !slices.Contains(waiting, refused.Sent.Node) || refused.Sent.Seq > end || !isRead(refused.Reply) || !acquires(t, refused.Sent) {
+			continue
+		}
+		tried++
+		grant := lastWithOtherAnswer(messages, refused)
+		if grant == nil || isRead(grant.Reply) || grant.Failed() {
+			continue
+		}
+		row, client := requestRemark(grant), grant.Sent.Node
+		row.Note += fmt.Sprintf("; probably the last grant, since %v later gets %s; %v never learns of it",
+			refused.Sent.Node, words.Quote(refused.Answer, activity.LongestReply), client)
+		if !releasesAfter(t, grant.Sent) {
+			row.Note += ", and calls no release"
+		}
+		return []Remark{row}
+	}
+	return nil
+}
+
+// lastWithOtherAnswer is the latest request like a later one that the same server has answered differently, or nil.
+func lastWithOtherAnswer(messages []*conns.Message, later *conns.Message) (last *conns.Message) {
+	shape := func(text string) string { return words.Shape(text, words.Of(text)) }
+	for _, m := range messages {
+		earlier := m.Reply != nil && m.Arrived != nil && m.Conn.Server == later.Conn.Server && m.Reply.Sent.Seq < later.Reply.Sent.Seq
+		if !earlier || shape(m.Text) != shape(later.Text) || shape(m.Answer) == shape(later.Answer) {
+			continue
+		}
+		if last == nil || m.Reply.Sent.Seq > last.Reply.Sent.Seq {
+			last = m
+		}
+	}
+	return last
+}
+
+// acquires reports whether the latest operation that a client has begun before one of its records is an acquire.
+func acquires(t *sim.Trace, at *sim.Record) bool {
+	for _, r := range slices.Backward(t.Records()[:at.Seq]) {
+		if r.Kind == sim.KindInvoke && r.Node == at.Node {
+			return strings.Contains(r.Text, " acquire(")
+		}
+	}
+	return false
+}
+
+// releasesAfter reports whether a client begins a release after one of its records.
+func releasesAfter(t *sim.Trace, at *sim.Record) bool {
+	return slices.ContainsFunc(t.Records()[at.Seq:], func(r sim.Record) bool {
+		return r.Kind == sim.KindInvoke && r.Node == at.Node && strings.Contains(r.Text, " release(")
+	})
+}
