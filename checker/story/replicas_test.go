@@ -65,6 +65,23 @@ func TestLostVoteOfAGuest(t *testing.T) {
 	}
 }
 
+// A restart that leaves the vote empty is a change too. The election after it is no restart.
+func TestElectionAfterARestartWithoutAVote(t *testing.T) {
+	s, a, b := tracetest.New(), sim.Server(1), sim.Server(2)
+	for _, id := range []sim.NodeID{a, b} {
+		s.Restart(id)
+		showReplica(s, "follower 0 ")
+	}
+	s.Wait(a, time.Second)
+	showReplica(s, "candidate 1 n1")
+	s.Wait(b, time.Millisecond)
+	showReplica(s, "follower 1 n1")
+	want := "\nn1 starts an election in term 1\nn2 votes for n1 in term 1"
+	if got := replicaTrail(s, "n1 was elected in term 1"); got != want {
+		t.Errorf("got:%s\nwant:%s", got, want)
+	}
+}
+
 // The servers that lack the vote have led in earlier terms, which is no part of the cause.
 func TestDroppedVoteIsToldInPlaceOfEarlierElections(t *testing.T) {
 	s, servers := tracetest.New(), []sim.NodeID{sim.Server(1), sim.Server(2), sim.Server(3)}

@@ -193,3 +193,25 @@ func TestNoCostlyRunClosesATinyGap(t *testing.T) {
 		t.Fatal(err)
 	}
 }
+
+func TestCrashesAtOneInstantBecomeOneFault(t *testing.T) {
+	plan := faults.Plan{Version: faults.Version, Seed: 1, Calm: true}
+	for n := 1; n <= 3; n++ {
+		plan.Faults = append(plan.Faults, faults.Entry{Fault: faults.Crash{Target: faults.On(sim.Server(n))}, At: sim.Time(time.Second), For: time.Millisecond})
+	}
+	plan.Faults[1].Fault = faults.Crash{Target: faults.On(sim.Server(2)), Model: sim.LoseAll}
+	allCrash := func(p faults.Plan, _ shrink.Ask) (shrink.Seen, bool) {
+		down := map[sim.NodeID]bool{}
+		for _, e := range p.Faults {
+			crash, _ := e.Fault.(faults.Crash)
+			for _, id := range crash.Target.Known() {
+				down[id] = true
+			}
+		}
+		return shrink.Seen{At: sim.Time(time.Minute), Records: 5000, Took: 10_000, Costly: true, Final: true}, len(down) == 3
+	}
+	found, err := shrink.Search(plan, shrink.System{Run: allCrash}, shrink.SearchOptions{Budget: testBudget})
+	if err != nil || len(found.Plan.Faults) != 1 {
+		t.Errorf("got %v, want one crash of three nodes; %v", found.Plan.Faults, err)
+	}
+}

@@ -5,6 +5,7 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/planning/ddmin"
+	"distsim/sim"
 )
 
 // reduce lists the operations, which may make the failure larger at first, and descends from there.
@@ -19,7 +20,6 @@ func (s *searcher) descend() {
 		before = s.weight(&s.best)
 		s.calm()
 		s.fewerFaults()
-		s.joinCrashes()
 		s.fewerOperations()
 		s.smallerWorlds()
 		s.milder()
@@ -84,38 +84,44 @@ func (s *searcher) fewerFaults() {
 	s.drop(slack, func(p *faults.Plan) int { return len(p.Overrides) }, func(p *faults.Plan, from, to int) { p.Overrides = slices.Delete(p.Overrides, from, to) })
 }
 
-// joinCrashes makes one fault of the crashes that differ only in their nodes, if runs are costly.
+// joinCrashes makes one fault of the crashes that begin and end together, if runs are costly.
 func (s *searcher) joinCrashes() {
 	for i := 0; s.ownWorkload() && i < len(s.best.Plan.Faults); i++ {
-		if p, ok := withCrashesJoined(s.best.Plan, i); ok {
-			s.try(p, anyWeight)
-		}
+		s.first(withCrashesJoined(s.best.Plan, i), anyWeight)
 	}
 }
 
-// withCrashesJoined gives the i-th fault the nodes of all later ones that are the same crash at the same time.
-func withCrashesJoined(p faults.Plan, i int) (_ faults.Plan, ok bool) {
+// withCrashesJoined gives the i-th fault the nodes of the later crashes at its time. It returns a plan with the default
+// crash model, and one with each of theirs; nil if there is nothing to join.
+func withCrashesJoined(p faults.Plan, i int) (out []faults.Plan) {
 	first := p.Faults[i]
-	crash, isCrash := first.Fault.(faults.Crash)
-	if !isCrash || crash.BeforeEffect != 0 || len(crash.Target.Known()) == 0 {
-		return p, false
-	}
-	nodes := slices.Clone(crash.Target.Known())
-	p = p.Clone()
-	for j := len(p.Faults) - 1; j > i; j-- {
-		e := p.Faults[j]
-		other, isCrash := e.Fault.(faults.Crash)
+	rest, models := slices.Clone(p.Faults[:i]), []sim.CrashModel{0}
+	var nodes []sim.NodeID
+	for j, e := range p.Faults[i:] {
+		crash, isCrash := e.Fault.(faults.Crash)
 		together := e.At == first.At && e.After == first.After && e.Moment == first.Moment && e.For == first.For
-		if isCrash && together && other.Model == crash.Model && other.BeforeEffect == 0 && len(other.Target.Known()) > 0 {
-			nodes = append(nodes, other.Target.Known()...)
-			p.Faults = slices.Delete(p.Faults, j, j+1)
-			ok = true
+		switch {
+		case isCrash && together && crash.BeforeEffect == 0 && len(crash.Target.Known()) > 0:
+			nodes, models = append(nodes, crash.Target.Known()...), append(models, crash.Model)
+		case j == 0:
+			return nil
+		default:
+			rest = append(rest, e)
 		}
 	}
+	if len(rest) == len(p.Faults)-1 {
+		return nil
+	}
 	slices.Sort(nodes)
-	crash.Target = faults.On(slices.Compact(nodes)...)
-	p.Faults[i].Fault = crash
-	return p, ok
+	slices.Sort(models)
+	target := faults.On(slices.Compact(nodes)...)
+	for _, model := range slices.Compact(models) {
+		first.Fault = faults.Crash{Target: target, Model: model}
+		q := p.Clone()
+		q.Faults = slices.Insert(slices.Clone(rest), i, first)
+		out = append(out, q)
+	}
+	return out
 }
 
 func (s *searcher) fewerOperations() {

@@ -141,6 +141,7 @@ func Search(p faults.Plan, system System, o SearchOptions) (Found, error) {
 	stopped := o.Stop != nil && o.Stop()
 	least := s.minimal[fingerprint(s.best.Plan)] && !stopped
 	s.tidy()
+	s.joinCrashes() // which may only now be at one instant
 	least = s.confirm() && least
 	f := s.best
 	f.Before, f.Runs, f.Budget = first.Size(), s.runs, budget

@@ -51,7 +51,7 @@ func FailedCalls(t *sim.Trace, servers []sim.NodeID, about func(text string) boo
 // reply it never reads. began is nil if there is neither.
 func firstFailedCall(t *sim.Trace, net *conns.Traffic, since *sim.Record, about func(string) bool) (began *sim.Record, call Remark) {
 	isFirst := func(r *sim.Record) bool {
-		return r != nil && r.Node == since.Node && r.Seq > since.Seq && (began == nil || r.Seq < began.Seq)
+		return r != nil && r.Node == since.Node && r.Seq > since.Seq && (began == nil || r.Seq < began.Seq) && !isCutShort(t, r)
 	}
 	for _, c := range net.Conns {
 		if !c.Established && isFirst(c.Opened) {
@@ -65,6 +65,17 @@ func firstFailedCall(t *sim.Trace, net *conns.Traffic, since *sim.Record, about 
 		}
 	}
 	return began, call
+}
+
+// isCutShort reports whether the process that begins a call at a record crashes before an answer would be late, or the run ends by then.
+func isCutShort(t *sim.Trace, call *sim.Record) bool {
+	r := call
+	for ; r != nil && r.At-call.At <= conns.LateFloor; r = t.At(r.Seq + 1) {
+		if r.Node == call.Node && r.Kind == sim.KindCrash {
+			return true
+		}
+	}
+	return r == nil
 }
 
 // isRead reports whether a reply has reached a client that still had the connection open. The reply may be nil.
@@ -84,18 +95,19 @@ func requestRemark(m *conns.Message) Remark {
 
 // whyNotOpened says what has become of an attempt to connect.
 func whyNotOpened(t *sim.Trace, c *conns.Conn) string {
+	why := "it gets no answer"
 	if c.EndArrived != nil {
-		return "the connection is refused"
+		why = "the connection is refused"
 	}
 	for _, r := range slices.Backward(t.Records()[:c.Opened.Seq]) {
 		if r.Node == c.Server.Node && r.Kind == sim.KindBoot {
 			break
 		}
 		if r.Node == c.Server.Node && (r.Kind == sim.KindCrash || r.Kind == sim.KindHalt) {
-			return fmt.Sprintf("%v is down", c.Server.Node)
+			return fmt.Sprintf("%v is down, so %s", c.Server.Node, why)
 		}
 	}
-	return "it gets no answer"
+	return why
 }
 
 // nextWrite is the first write of data by the process of a record, unless it can read a message before that; otherwise nil.

@@ -174,19 +174,24 @@ func (b *builder) addRestarts(f story.Fault) {
 			if r.Kind != sim.KindBoot || r.Node != crash.Node {
 				continue
 			}
-			text, note := b.teller.Event(r.Seq, b.finding.Subject)
-			if b.sockets {
-				note = b.teller.Elaborate(story.Step{Record: r.Seq}, b.finding.Violation).Note
-			}
-			if !strings.Contains(note, "it has lost ") {
-				note = joined(note, b.losses(&r))
-			}
-			if note != "" {
-				b.add(r.Seq, text, note, ofEffect)
+			if text, _ := b.teller.Event(r.Seq, b.finding.Subject); b.restartNote(&r) != "" {
+				b.add(r.Seq, text, b.restartNote(&r), ofEffect)
 			}
 			break
 		}
 	}
+}
+
+// restartNote says what a node logs and lacks at its restart. Of a guest it also says what the crash has erased.
+func (b *builder) restartNote(boot *sim.Record) string {
+	_, note := b.teller.Event(boot.Seq, b.finding.Subject)
+	if b.sockets {
+		note = b.teller.Elaborate(story.Step{Record: boot.Seq}, b.finding.Violation).Note
+	}
+	if b.sockets && strings.Contains(note, "it has lost ") { // in the terms of Raft
+		return note
+	}
+	return joined(note, b.losses(boot))
 }
 
 // losses says what a node lacks after its restart.

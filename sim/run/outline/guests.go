@@ -1,8 +1,10 @@
 package outline
 
 import (
+	"fmt"
 	"regexp"
 	"slices"
+	"strings"
 
 	"distsim/checker"
 	"distsim/checker/story"
@@ -16,19 +18,49 @@ import (
 // addGuestRows collects the rows of programs with sockets, which are told by their calls and log lines.
 func (b *builder) addGuestRows() {
 	const most = 11 // the rows of guests often take two lines
+	v := b.finding.Violation
+	v.Stalled = b.finding.Verdict == checker.Stalled
+	b.teller.Violation(v, b.finding.Ops) // the teller then knows which words to keep, and which losses do not matter
 	b.addFaults()
-	for _, e := range slices.Concat(b.failedCalls(), b.unreadGrant()) {
+	grant := b.unreadGrant()
+	for _, e := range slices.Concat(b.failedCalls(), grant) {
 		b.add(e.Record, e.Text, e.Note, ofEffect)
 	}
 	b.addSummary()
-	b.addLastGrant()
+	if grant == nil {
+		b.addLastGrant()
+	}
 	b.addEarlierViolations()
-	for _, s := range b.teller.Trail(b.finding.Violation, b.finding.Ops, mostRows) {
-		if len(b.rows) < most && !b.isPlanned(s.Record) && !b.isBystander(s) {
+	for _, s := range b.teller.Trail(b.finding.Violation, b.finding.Ops, 2*mostRows) {
+		if len(b.withRestartsJoined()) < most && !b.isPlanned(s.Record) && !b.isBystander(s) {
 			s.Map = b.teller.Map(s.Record)
 			b.addStep(s, ofState)
 		}
 	}
+	b.rows = b.withRestartsJoined()
+}
+
+// withRestartsJoined are the rows with one for the restarts that read alike, at one time.
+func (b *builder) withRestartsJoined() (rows []row) {
+	places := map[string]int{} // the place of a restart, by its words without its node
+	others := map[int][]string{}
+	for _, r := range b.rows {
+		boot := b.trace.At(r.Record)
+		if boot.Kind != sim.KindBoot {
+			rows = append(rows, r)
+			continue
+		}
+		node := b.names.In(boot.Node.String())
+		key := fmt.Sprint(r.AtNS, strings.TrimPrefix(r.Text, node), r.Note)
+		if i, known := places[key]; known {
+			others[i] = append(others[i], node)
+			rows[i].Note = joined(r.Note, "likewise "+strings.Join(others[i], ", "))
+			continue
+		}
+		places[key] = len(rows)
+		rows = append(rows, r)
+	}
+	return rows
 }
 
 // failedCalls are those of the servers of the violation, after they have heard of its item.
@@ -44,12 +76,14 @@ func (b *builder) failedCalls() []follow.Remark {
 
 // unreadGrant is the last grant of a lock for which a client waits in vain, if its reply was not read.
 func (b *builder) unreadGrant() []follow.Remark {
+	if b.finding.Verdict != checker.Stalled && b.finding.Property != "lock-available" {
+		return nil
+	}
 	waiting := b.finding.Nodes
 	if named := b.finding.Ops; len(named) > 0 {
 		waiting = []sim.NodeID{sim.Client(named[0].ID.Client)}
-	}
-	if b.finding.Verdict != checker.Stalled && b.finding.Property != "lock-available" {
-		return nil
+	} else if !slices.ContainsFunc(waiting, sim.NodeID.IsClient) {
+		waiting = b.result.Clients
 	}
 	return follow.UnreadGrant(b.trace, waiting, b.last)
 }

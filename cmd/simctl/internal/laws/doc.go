@@ -2,6 +2,7 @@
 // corpus of services that each have a correct mode and several bugs.
 //
 //	laws_test.go      the laws
+//	outline_test.go   the laws of outlines
 //	moves_test.go     the law of moves made by hand
 //	address_test.go   the laws of servers that get new addresses
 //	inbox_test.go     the laws of half-open connections, large pools and doubled requests

@@ -66,6 +66,11 @@ func TestSweepListsOfTheGateNameTheCorpus(t *testing.T) {
 			t.Errorf("further has %q, which is not in the corpus", name)
 		}
 	}
+	for name := range rerun {
+		if !slices.Contains(thorough, name) {
+			t.Errorf("rerun has %q, which the gate does not shrink", name)
+		}
+	}
 	missing := slices.Clone(thorough)
 	for _, x := range settings {
 		missing = append(missing, x.inGate+" with "+x.name)

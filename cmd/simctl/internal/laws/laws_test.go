@@ -344,6 +344,7 @@ func TestSweepBugsAreFound(t *testing.T) {
 				for _, failed := range s.failures(t, buggy, b) {
 					replay := replays(t, buggy, failed)
 					tellsTheTruth(t, replay)
+					isOutlined(t, replay)
 					s.keepsSecrets(t, replay)
 					marked = marked || len(b.marks(t, replay)) > 0
 					if s.isThorough(t, b) {
@@ -514,10 +515,12 @@ func shrinks(t *testing.T, buggy, correct hunt.Test, failed *run.Result, name st
 	}
 	plan := saved(t, small.Plan)
 	t.Logf("seed %d: from %d faults to %d, with the quotas %v", plan.Seed, len(failed.Plan.Faults), len(plan.Faults), plan.Quotas)
-	r := mustRun(t, buggy, plan)
+	r, err := buggy.Run(plan, run.Options{Records: true})
+	must(t, err)
 	if got := causesOf(r); len(got) == 0 || got[0] != name || r.OutsideModel != nil {
-		t.Errorf("seed %d: the shrunk plan has the causes %q, want %q first; outside the model: %v", plan.Seed, got, name, r.OutsideModel)
+		t.Fatalf("seed %d: the shrunk plan has the causes %q, want %q first; outside the model: %v", plan.Seed, got, name, r.OutsideModel)
 	}
+	obeysTheLaws(t, buggy, r)
 	if got := causesOf(mustRun(t, correct, plan)); len(got) > 0 {
 		t.Errorf("seed %d: the corrected program fails the shrunk plan with %q", plan.Seed, got)
 	}

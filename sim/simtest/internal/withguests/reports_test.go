@@ -158,14 +158,14 @@ func TestFailureIsShrunkAndExplainedWithinItsBudget(t *testing.T) {
 		t.Error("no event is needed, want the crash")
 	}
 	var text strings.Builder
-	if err := f.Why.WriteText(&text, 0); err != nil {
+	if err := f.Why.WriteText(&text, 1000); err != nil {
 		t.Fatal(err)
 	}
-	unshrunk, err := triage.Analyze(subject, failed.Plan, triage.Options{Property: "linearizable", Explain: true, ExplainBudget: 1})
-	if err != nil || unshrunk.Why.Runs != 2 {
-		t.Errorf("without a budget, the explanation is %+v; want one rerun for each of its 2 faults; %v", unshrunk, err)
+	unshrunk, err := triage.Analyze(subject, failed.Plan, triage.Options{Property: "linearizable", Explain: true, TextOnly: true, ExplainBudget: 1})
+	if err != nil || unshrunk.Why.Runs > 4 || !strings.Contains(unshrunk.Why.Tested, "the fault (!) is enough") {
+		t.Errorf("without a budget, the explanation is %+v; want its 2 faults tested by at most 4 reruns; %v", unshrunk, err)
 	}
-	check(t, text.String(), "fail rate", "n1 logs: storing first (on put first from c1; the reply arrives: first)", `put(k,"first") = ok (via n1)`, "n1 crashes", "!Ack", "!timer")
+	check(t, text.String(), "the fault (!) is enough", "n1 logs: storing first (on put first from c1; the reply arrives: first)", `put(k,"first") = ok (via n1)`, "n1 crashes", "!Ack", "!timer")
 }
 
 func TestRerunsEndAtACertainViolation(t *testing.T) {

@@ -5,6 +5,7 @@ package withguests
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -58,7 +59,7 @@ func TestErrorOfACheckLeadsToItsLogLines(t *testing.T) {
 		t.Errorf("got %d operations, want all 12, although shrinking may not end their client", got)
 	}
 	var text strings.Builder
-	if err := f.Why.WriteText(&text, 0); err != nil {
+	if err := f.Why.WriteText(&text, 1000); err != nil {
 		t.Fatal(err)
 	}
 	events, unusual, _ := strings.Cut(text.String(), "Unusual steps")
@@ -81,22 +82,17 @@ func replaying(cfg simtest.Config, build func(*sim.World)) reduce.Subject {
 	}}
 }
 
-// explain analyzes a failed run as it is, with no reruns but those without each fault.
+// explain analyzes a failed run as it is, with no reruns but those that test its faults.
 func explain(t *testing.T, cfg simtest.Config, build func(*sim.World), failed *simtest.Outcome) (*causes.Explanation, string) {
 	t.Helper()
 	f, err := triage.Analyze(replaying(cfg, build), failed.Plan, triage.Options{Property: failed.Findings[0].Property, Explain: true, ExplainBudget: 1})
 	if err != nil {
 		t.Fatal(err)
 	}
-	f.Why.SetUnusual(&causes.Unusual{Steps: make([]causes.UnusualStep, 3)})
-	var text strings.Builder
-	if err := f.Why.WriteText(&text, 0); err != nil {
-		t.Fatal(err)
-	}
-	return f.Why, text.String()
+	return f.Why, f.Why.Outline(1000)
 }
 
-func TestExplanationShowsEveryFault(t *testing.T) {
+func TestOutlineShowsOnlyTheNeededFault(t *testing.T) {
 	const pauses = 24
 	n1, ms := faults.On(sim.Server(1)), sim.Time(time.Millisecond)
 	var plan []faults.Entry
@@ -108,10 +104,10 @@ func TestExplanationShowsEveryFault(t *testing.T) {
 		faults.Entry{At: 590 * ms, For: time.Millisecond, Fault: faults.Pause{Target: n1}})
 	cfg, build := config(), pair("well", "first")
 	why, text := explain(t, cfg, build, replay(t, cfg, build, plan...))
-	if got := strings.Count(text, "n1 is paused"); got != pauses || why.Size.Faults != pauses+1 || why.IdleFaults != 1 || strings.Count(text, "\n") >= 30 {
-		t.Errorf("got %d pauses, %+v and %d idle faults, want %d pauses, a crash and 1 in less than 30 lines:\n%s", got, why.Size, why.IdleFaults, pauses, text)
+	if why.Size.Faults != pauses+1 || why.IdleFaults != 1 {
+		t.Errorf("got %+v and %d idle faults, want %d pauses, a crash and 1", why.Size, why.IdleFaults, pauses)
 	}
-	check(t, text, "n1 crashes (for 10ms)", "the run also fails without it", "Not injected before the violation: 1 more fault", "!Not shown", "!in another way",
+	check(t, text, "n1 crashes (for 10ms)", "!is paused", "the fault (!) is enough, and without it",
 		`n1 replied before its write to "value" was synced, and crashes`)
 }
 
@@ -121,8 +117,8 @@ func TestALossIsShownAlthoughEitherOfTwoCrashesWouldDo(t *testing.T) {
 	_, text := explain(t, cfg, build, replay(t, cfg, build,
 		faults.Entry{At: sim.Time(330 * time.Millisecond), For: 10 * time.Millisecond, Fault: crash},
 		faults.Entry{At: sim.Time(350 * time.Millisecond), For: 10 * time.Millisecond, Fault: crash}))
-	if strings.Count(text, "the run also fails without it") != 2 || !strings.Contains(text, "the crash erased") {
-		t.Errorf("want two crashes of which neither is needed, and what the first has erased:\n%s", text)
+	if strings.Count(text, "n1 crashes") != 1 || !strings.Contains(text, "the crash erased") {
+		t.Errorf("want one of the two crashes, and what the first has erased:\n%s", text)
 	}
 }
 
@@ -136,8 +132,11 @@ func TestFaultWithoutWhichTheRunFailsInAnotherWay(t *testing.T) {
 		return nil
 	}
 	crash := faults.Entry{At: sim.Time(350 * time.Millisecond), For: 10 * time.Millisecond, Fault: faults.Crash{Target: faults.On(sim.Server(1))}}
-	_, text := explain(t, cfg, build, replay(t, cfg, build, crash))
-	check(t, text, "without it the run fails in another way: check", "!…: cut")
+	why, text := explain(t, cfg, build, replay(t, cfg, build, crash))
+	if !slices.ContainsFunc(why.Steps, func(s causes.Step) bool { return s.Fault && s.Instead == "check" }) {
+		t.Errorf("want a crash without which the run violates check: %+v", why.Steps)
+	}
+	check(t, text, "without it this does not happen")
 
 	_, text = explain(t, cfg, build, replay(t, cfg, build))
 	if _, events, _ := strings.Cut(text, "\n"); strings.Count(events, "has never restarted") != 1 || !strings.Contains(events, long) {

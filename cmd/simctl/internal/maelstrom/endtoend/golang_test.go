@@ -5,14 +5,18 @@ import (
 	"maps"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"distsim/cmd/simctl/internal/maelstrom"
+	"distsim/internal/dev/outlinetest"
 	"distsim/internal/testlevel"
 	"distsim/scenarios"
+	"distsim/sim/run"
+	"distsim/sim/run/outline"
 	"distsim/sim/simtest/sweep"
 )
 
@@ -125,6 +129,38 @@ func TestGoPassesEachWorkload(t *testing.T) {
 func TestGoMistakeIsFound(t *testing.T) {
 	needs(t)
 	goSolution("3c", "-mistake", "no-retry").fails(t, false, "violates no-lost-item")
+}
+
+func TestOutlineObeysTheLaws(t *testing.T) {
+	needs(t)
+	s := goSolution("3c", "-mistake", "no-retry")
+	s.flags = "--node-count 2 --time-limit 1 --rate 5 --nemesis-interval 0.3"
+	subject, plan := maelstrom.Scenario().Subject(), s.plan()
+	for plan.Seed = 1; plan.Seed <= 20; plan.Seed++ {
+		r, err := subject.Run(plan, run.Options{Records: true})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if r.Headline() == nil {
+			continue
+		}
+		told := outline.Of(subject, r, r.Headline().Property, outline.Options{Budget: 3_000_000})
+		t.Log(outline.Text(told, r.Headline(), 0))
+		if err := (outlinetest.Told{Subject: subject, Run: r, Outline: told}).Laws(); err != nil || !strings.HasPrefix(told.Tested, "Tested") {
+			t.Errorf("%s: %v", told.Tested, err)
+		}
+		return
+	}
+	t.Error("no seed fails")
+}
+
+func TestJUnitHasTheOutline(t *testing.T) {
+	needs(t)
+	file := filepath.Join(t.TempDir(), "junit.xml")
+	out, _ := simctl(t, bad("wrong payload").command(t, "--seeds", "1", "--no-explain", "--junit", file)...)
+	if data, err := os.ReadFile(file); err != nil || !strings.Contains(string(data), "✗") {
+		t.Errorf("the file lacks the row of the violation: %v\n%s\n%s", err, data, out)
+	}
 }
 
 func TestSweepGoSolutions(t *testing.T) {
