@@ -98,6 +98,9 @@ func (b *builder) isAboutOtherItem(s story.Step) bool {
 	if !b.sockets || named || isFault || b.mentionsItem(text) {
 		return false
 	}
+	if ops := b.finding.Ops; len(ops) > 0 && ops[0].Invoked < s.Record && s.Record < ops[0].Returned {
+		text = s.Text // the reply to a read may list other items, and show that it lacks this one
+	}
 	return slices.ContainsFunc(b.items(), func(item string) bool {
 		alike := regexp.MustCompile(`\b` + digits.ReplaceAllString(regexp.QuoteMeta(item), `\d+`) + `\b`)
 		found := alike.FindAllString(text, -1)

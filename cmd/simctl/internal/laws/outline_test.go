@@ -19,12 +19,12 @@ import (
 )
 
 // rerun has the bugs whose faults the gate tests by reruns, with parts of their outlines. They are of Go guests, a native
-// server and a Compose project. A part that begins with ! must be absent.
+// server and a Compose project.
 var rerun = map[string][]string{
-	"twophase/aborts-alone":   {},
-	"observed-raft/lost-vote": {},
+	"twophase/aborts-alone":   {"is both committed and aborted"},
+	"observed-raft/lost-vote": {"starts an election in term ", "it has lost "},
 	"journal/no-sync":         {"the crash erased"},
-	"tiers/quits":             {},
+	"tiers/quits":             {"front exited with status 0"},
 }
 
 // isOutlined requires the outline of a failed run to be well formed and true, without any rerun.
@@ -43,7 +43,7 @@ func isOutlined(t *testing.T, r *run.Result) {
 func obeysTheLaws(t *testing.T, test hunt.Test, r *run.Result) {
 	t.Helper()
 	_, name, _ := strings.Cut(t.Name(), "/")
-	parts, listed := rerun[strings.ReplaceAll(name, "_", " ")]
+	parts, listed := rerun[name]
 	if !listed && !isRelease(t) {
 		return
 	}

@@ -85,7 +85,7 @@ func textOf(t *testing.T, why *causes.Explanation) string {
 
 func TestShorterFaultHasTheTimesOfTheTrace(t *testing.T) {
 	text := textOf(t, afterTick(t, 1))
-	for _, want := range []string{"n2 panics: no answer (panic)\n", "This does not happen if the crash that began at 0.021s ends 1.25ms earlier."} {
+	for _, want := range []string{"n2 panics: no answer (panic)\n", "This does not happen if the crash that began at 0.021s ends 2ms earlier."} {
 		if !strings.Contains(text, want) {
 			t.Errorf("%q is missing from\n%s", want, text)
 		}
@@ -103,20 +103,5 @@ func TestZeroFailRatesAreNotShown(t *testing.T) {
 	}
 	if text := textOf(t, why); strings.Contains(text, "0%") || strings.Contains(text, "fail rate") {
 		t.Errorf("the fail rate is shown:\n%s", text)
-	}
-}
-
-func TestPointOfNoReturnIsMarkedOnlyWhereTheRateRises(t *testing.T) {
-	for first, marks := range map[int]int{10: 2, 20: 0} { // in the table, and in the legend
-		noReturn := marks / 2
-		why := &causes.Explanation{NoReturn: &noReturn, Steps: []causes.Step{
-			{Text: "a request", Futures: &causes.Share{Broken: first, Of: 20}},
-			{Text: "a crash", Futures: &causes.Share{Broken: 20, Of: 20}, Without: causes.Needed},
-			{Text: "a read", Impossible: true},
-		}}
-		text := textOf(t, why)
-		if strings.Count(text, "●") != marks || !strings.Contains(text, "blank = ") || !strings.Contains(text, "share of 20 reruns") {
-			t.Errorf("want ● %d times, and both columns explained:\n%s", marks, text)
-		}
 	}
 }

@@ -107,7 +107,7 @@ func TestOutlineShowsOnlyTheNeededFault(t *testing.T) {
 	if why.Size.Faults != pauses+1 || why.IdleFaults != 1 {
 		t.Errorf("got %+v and %d idle faults, want %d pauses, a crash and 1", why.Size, why.IdleFaults, pauses)
 	}
-	check(t, text, "n1 crashes (for 10ms)", "!is paused", "the fault (!) is enough, and without it",
+	check(t, text, "n1 crashes (for 10ms)", "!is paused", "the fault (!) is enough", "and without it",
 		`n1 replied before its write to "value" was synced, and crashes`)
 }
 
