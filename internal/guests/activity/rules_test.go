@@ -229,7 +229,7 @@ func TestFateOfAMessageThatDoesNotArrive(t *testing.T) {
 			s.Lose(sent)
 		}
 	})
-	running(t, "(on a connection that n2 has lost in an earlier restart)", func(s *script, given given) {
+	running(t, "(n2 has lost that connection in a restart by the time it arrives)", func(s *script, given given) {
 		client, _ := s.Dial(n1, n2)
 		if given("n2 has restarted") {
 			s.Restart(n2)

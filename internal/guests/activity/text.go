@@ -66,7 +66,7 @@ func (e *Event) triggerNote(keep []string) string {
 func fate(m *conns.Message) string {
 	switch {
 	case m.Stale:
-		return fmt.Sprintf("on a connection that %v has lost in an earlier restart", m.Sent.Peer)
+		return fmt.Sprintf("%v has lost that connection in a restart by the time it arrives", m.Sent.Peer)
 	case m.Lost():
 		return "it is lost"
 	case m.Arrived != nil:
