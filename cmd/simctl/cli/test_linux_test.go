@@ -142,7 +142,8 @@ func TestComposeSeedIsThatOfAGoTest(t *testing.T) {
 	}
 	o := simtest.Try(test.Config, plan.Seed, test.Build)
 	withoutRecords := regexp.MustCompile(`  last \d+ trace records.*\n(    .*\n)+`).ReplaceAllString(o.Report(), "")
-	if got := fmt.Sprintf("%016x", o.Hash()); got != plan.Expect.Hash || !strings.Contains(out, withoutRecords) {
+	unwrapped := func(text string) string { return strings.Join(strings.Fields(text), " ") }
+	if got := fmt.Sprintf("%016x", o.Hash()); got != plan.Expect.Hash || !strings.Contains(unwrapped(out), unwrapped(withoutRecords)) {
 		t.Errorf("simctl test has the trace hash %s and prints\n%s\nsimtest.Try has\n%s", plan.Expect.Hash, out, o.Report())
 	}
 }

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"distsim/checker"
-	"distsim/checker/explain"
 	"distsim/checker/story"
 	"distsim/faults"
 	"distsim/faults/shrink"
@@ -66,16 +65,6 @@ func Explain(s reduce.Subject, failing *run.Result, property string, o Options) 
 	return e.explain(), nil
 }
 
-func (x *Explanation) nameNodes(names *nodenames.Names) {
-	names.Replace(&x.Headline, &x.Detail)
-	for i := range x.Steps {
-		names.Replace(&x.Steps[i].Text, &x.Steps[i].Note, &x.Steps[i].Clocks)
-	}
-	if x.Nearest != nil {
-		names.Replace(&x.Nearest.Text)
-	}
-}
-
 // explainer is an explanation in the making.
 type explainer struct {
 	lasting time.Duration // the MinChaos of a plan without a fault
@@ -86,7 +75,6 @@ type explainer struct {
 	plan    faults.Plan
 	trace   *sim.Trace
 	teller  *story.Teller
-	slice   explain.Result
 	seen    shrink.Seen
 	facts   []fact
 	o       Options
@@ -99,35 +87,16 @@ type explainer struct {
 
 func (e *explainer) explain() *Explanation {
 	e.teller = story.New(e.trace, e.result.Servers, e.result.Clients)
-	told := e.story()
-	e.slice = explain.Slice(e.trace, e.start())
-	out := &Explanation{Property: e.finding.Property, Headline: told.Headline, Promise: story.Promise(e.finding.Property), Detail: e.finding.Detail,
-		Cycle: told.Cycle, Meaning: told.Meaning, Waits: told.Waits,
+	names := nodenames.Of(e.trace)
+	detail := names.In(e.finding.Detail)
+	out := &Explanation{Property: e.finding.Property, Headline: detail, Promise: story.Promise(e.finding.Property), Detail: detail,
 		Size: Size{len(e.result.Servers), len(e.result.Clients), len(e.plan.Faults) + len(e.plan.Overrides), e.operations(), e.records()}, Plan: e.plan}
 	out.guests = e.result.Guests.Sockets()
 	e.explainOutline(out)
-	out.nameNodes(nodenames.Of(e.trace))
+	if out.Nearest != nil {
+		names.Replace(&out.Nearest.Text)
+	}
 	return out
-}
-
-// story is the run in a few steps.
-func (e *explainer) story() *story.Story {
-	if f := e.finding; f.Verdict != checker.Stalled || f.Property != faults.ProgressProperty {
-		v := f.Violation
-		v.Stalled = f.Verdict == checker.Stalled
-		return e.teller.Anomaly(v, f.Ops, f.Cycle)
-	}
-	if l := e.result.Liveness; l != nil {
-		return e.teller.Stall(e.finding.Violation, l.Lasso)
-	}
-	return e.teller.Stall(e.finding.Violation, nil)
-}
-
-func (e *explainer) start() explain.Start {
-	if len(e.finding.Ops) > 0 {
-		return explain.OfHistory(e.finding.Ops)
-	}
-	return explain.OfViolation(e.finding.Violation)
 }
 
 // records counts those up to the failure as shrinking does: of a stall, until it is plain to see.

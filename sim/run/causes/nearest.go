@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"distsim/checker/explain"
 	"distsim/checker/story"
 	"distsim/faults"
 	"distsim/sim"
@@ -47,12 +48,17 @@ func (e *explainer) stopped() []*sim.Record {
 	if e.result.Guests.Sockets() { // TCP resends them
 		return nil
 	}
+	start := explain.OfViolation(e.finding.Violation)
+	if len(e.finding.Ops) > 0 {
+		start = explain.OfHistory(e.finding.Ops)
+	}
+	slice := explain.Slice(e.trace, start)
 	for seq := min(e.seen.Records, e.trace.Len); seq > 0; seq-- {
 		r := e.trace.At(seq)
 		if r.Fate != sim.Cut && r.Fate != sim.Lost || r.Copy != 0 || r.Kind != sim.KindSend && r.Kind != sim.KindMiss {
 			continue
 		}
-		if e.slice.Contains(r.Seq) {
+		if slice.Contains(r.Seq) {
 			named = append(named, r)
 		} else {
 			others = append(others, r)

@@ -35,6 +35,7 @@ func (e *explainer) explainOutline(out *Explanation) {
 	}
 	out.outline, out.finding = told, e.finding
 	out.Headline, out.Tested = told.Headline, told.Tested
+	out.Cycle, out.Meaning, out.Waits = told.Cycle, told.Meaning, told.Waits
 	out.Account = account.Of(e.subject.Run, e.result, e.finding.Property)
 	if out.Account != nil {
 		out.Size.Faults = out.Account.Faults
