@@ -18,7 +18,7 @@ func typed(t *testing.T, input string, args ...string) result {
 // Through a pipe there is no prompt, and the end of the input ends the session well whatever the verdict is.
 func TestInteractiveReplay(t *testing.T) {
 	r := typed(t, "until ask\ndrop\nsave branch.yaml\nshaw\n", "replay", "doomed", "--seed", "2", "-i", "--from", "1ms")
-	for _, want := range []string{"doomed, seed 2: violated", "\n✗ ", "without any fault", "c1 invokes c1#2", "dropped c1's ask to n1", "still violated", "simctl replay branch.yaml", `did you mean "show"?`} {
+	for _, want := range []string{"doomed, seed 2: violated", "\n✗ ", "The plan has no faults.", "c1 invokes c1#2", "dropped c1's ask to n1", "still violated", "simctl replay branch.yaml", `did you mean "show"?`} {
 		if r.code != 0 || !strings.Contains(r.stdout, want) {
 			t.Errorf("exit %d, and want %q in\n%s%s", r.code, want, r.stdout, r.stderr)
 		}

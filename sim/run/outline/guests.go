@@ -32,7 +32,7 @@ func (b *builder) addGuestRows() {
 	}
 	b.addEarlierViolations()
 	for _, s := range b.teller.Trail(b.finding.Violation, b.finding.Ops, 2*mostRows) {
-		if len(b.withRestartsJoined()) < most && !b.isPlanned(s.Record) && !b.isBystander(s) {
+		if len(b.withRestartsJoined()) < most && !b.isPlanned(s.Record) {
 			s.Map = b.teller.Map(s.Record)
 			b.addStep(s, ofState)
 		}
@@ -108,14 +108,16 @@ func (b *builder) isAboutOtherItem(s story.Step) bool {
 	})
 }
 
-// isBystander reports whether a step ends an operation that the verdict does not name, after the violation or before a race.
-// In a race, the checker has proved an anomaly with two concurrent operations.
+// isBystander reports whether a step of guests that the verdict does not name comes after the violation, or ends an operation
+// before a race. What the first of two holders does next may be the defect, so its calls and log lines stay.
 func (b *builder) isBystander(s story.Step) bool {
-	named := b.finding.Ops
-	if b.trace.At(s.Record).Kind != sim.KindReturn || slices.ContainsFunc(named, func(op history.Op) bool { return op.Returned == s.Record }) {
+	named, ends := b.finding.Ops, b.trace.At(s.Record).Kind == sim.KindReturn
+	if !b.sockets || slices.ContainsFunc(named, func(op history.Op) bool { return op.Invoked == s.Record || op.Returned == s.Record }) {
 		return false
 	}
+	if s.AtNS > b.end().AtNS {
+		return ends || b.finding.Property != "one-holder"
+	}
 	race := b.finding.Evidence.Anomaly != "" && len(named) > 1 && named[0].Invoked < named[1].Returned && named[1].Invoked < named[0].Returned
-	earlier := !slices.ContainsFunc(named, func(op history.Op) bool { return op.Invoked < s.Record })
-	return s.Record > b.end().Record || race && earlier
+	return ends && race && !slices.ContainsFunc(named, func(op history.Op) bool { return op.Invoked < s.Record })
 }
