@@ -263,8 +263,8 @@ func TestWaitsAreInExplanationsAndPages(t *testing.T) {
 		t.Fatal(err)
 	}
 	var text strings.Builder
-	why.WriteText(&text, 0)
-	check(t, text.String(), "(audit)\n\nWhere it is stuck:\n", "\nHints, which may or may not be the cause:\n", line, "n1 crashes")
+	why.WriteText(&text, 1000)
+	check(t, text.String(), "(audit)\nWhere it is stuck:\n", "\nHints, which may or may not be the cause:\n", line, "n1 crashes")
 }
 
 // The run goes on after its snapshots, and its work decides how far.
