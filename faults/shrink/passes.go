@@ -5,6 +5,7 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/planning/ddmin"
+	"distsim/sim"
 )
 
 // reduce lists the operations, which may make the failure larger at first, and descends from there.
@@ -81,6 +82,46 @@ func (s *searcher) fewerFaults() {
 	}
 	s.drop(slack, func(p *faults.Plan) int { return len(p.Faults) }, func(p *faults.Plan, from, to int) { p.Faults = slices.Delete(p.Faults, from, to) })
 	s.drop(slack, func(p *faults.Plan) int { return len(p.Overrides) }, func(p *faults.Plan, from, to int) { p.Overrides = slices.Delete(p.Overrides, from, to) })
+}
+
+// joinCrashes makes one fault of the crashes that begin and end together, if runs are costly.
+func (s *searcher) joinCrashes() {
+	for i := 0; s.ownWorkload() && i < len(s.best.Plan.Faults); i++ {
+		s.first(withCrashesJoined(s.best.Plan, i), anyWeight)
+	}
+}
+
+// withCrashesJoined gives the i-th fault the nodes of the later crashes at its time. It returns a plan with the default
+// crash model, and one with each of theirs; nil if there is nothing to join.
+func withCrashesJoined(p faults.Plan, i int) (out []faults.Plan) {
+	first := p.Faults[i]
+	rest, models := slices.Clone(p.Faults[:i]), []sim.CrashModel{0}
+	var nodes []sim.NodeID
+	for j, e := range p.Faults[i:] {
+		crash, isCrash := e.Fault.(faults.Crash)
+		together := e.At == first.At && e.After == first.After && e.Moment == first.Moment && e.For == first.For
+		switch {
+		case isCrash && together && crash.BeforeEffect == 0 && len(crash.Target.Known()) > 0:
+			nodes, models = append(nodes, crash.Target.Known()...), append(models, crash.Model)
+		case j == 0:
+			return nil
+		default:
+			rest = append(rest, e)
+		}
+	}
+	if len(rest) == len(p.Faults)-1 {
+		return nil
+	}
+	slices.Sort(nodes)
+	slices.Sort(models)
+	target := faults.On(slices.Compact(nodes)...)
+	for _, model := range slices.Compact(models) {
+		first.Fault = faults.Crash{Target: target, Model: model}
+		q := p.Clone()
+		q.Faults = slices.Insert(slices.Clone(rest), i, first)
+		out = append(out, q)
+	}
+	return out
 }
 
 func (s *searcher) fewerOperations() {

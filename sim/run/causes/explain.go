@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"distsim/checker"
-	"distsim/checker/explain"
 	"distsim/checker/story"
 	"distsim/faults"
 	"distsim/faults/shrink"
@@ -22,8 +21,8 @@ type Options struct {
 	Budget uint64      // records of all runs together; 0: 5 million, or 16 million with guests (12 with a Maelstrom program), whose faults may take up to 20 million
 	Stop   func() bool // asked between runs; nil: never
 
-	// TextOnly leaves out the reruns whose results no text shows. Unless the run has guests with sockets, only the
-	// faults of its outline are then tested, and there is no Without, Seeds, Futures, NoReturn or Nearest.
+	// TextOnly leaves out the reruns whose results no text shows. Only the faults of the outline are then
+	// tested, and there is no Without, Seeds, Futures, NoReturn or Nearest.
 	TextOnly bool
 
 	// NoRates leaves out Seeds, Futures and NoReturn for guests, where their reruns are expensive.
@@ -66,16 +65,6 @@ func Explain(s reduce.Subject, failing *run.Result, property string, o Options) 
 	return e.explain(), nil
 }
 
-func (x *Explanation) nameNodes(names *nodenames.Names) {
-	names.Replace(&x.Headline, &x.Detail)
-	for i := range x.Steps {
-		names.Replace(&x.Steps[i].Text, &x.Steps[i].Note, &x.Steps[i].Clocks)
-	}
-	if x.Nearest != nil {
-		names.Replace(&x.Nearest.Text)
-	}
-}
-
 // explainer is an explanation in the making.
 type explainer struct {
 	lasting time.Duration // the MinChaos of a plan without a fault
@@ -86,10 +75,8 @@ type explainer struct {
 	plan    faults.Plan
 	trace   *sim.Trace
 	teller  *story.Teller
-	slice   explain.Result
 	seen    shrink.Seen
 	facts   []fact
-	faults  []fact // with guests, once they are taken from the facts
 	o       Options
 	spent   uint64
 	runs    int
@@ -100,39 +87,16 @@ type explainer struct {
 
 func (e *explainer) explain() *Explanation {
 	e.teller = story.New(e.trace, e.result.Servers, e.result.Clients)
-	told := e.story()
-	e.slice = explain.Slice(e.trace, e.start())
-	out := &Explanation{Property: e.finding.Property, Headline: told.Headline, Promise: story.Promise(e.finding.Property), Detail: e.finding.Detail,
-		Cycle: told.Cycle, Meaning: told.Meaning, Waits: told.Waits,
+	names := nodenames.Of(e.trace)
+	detail := names.In(e.finding.Detail)
+	out := &Explanation{Property: e.finding.Property, Headline: detail, Promise: story.Promise(e.finding.Property), Detail: detail,
 		Size: Size{len(e.result.Servers), len(e.result.Clients), len(e.plan.Faults) + len(e.plan.Overrides), e.operations(), e.records()}, Plan: e.plan}
-	if e.result.Guests.Sockets() {
-		e.explainGuests(out, told)
-		out.readClocks(e.trace)
-	} else {
-		e.explainOutline(out)
+	out.guests = e.result.Guests.Sockets()
+	e.explainOutline(out)
+	if out.Nearest != nil {
+		names.Replace(&out.Nearest.Text)
 	}
-	out.nameNodes(nodenames.Of(e.trace))
 	return out
-}
-
-// story is the run in a few steps.
-func (e *explainer) story() *story.Story {
-	if f := e.finding; f.Verdict != checker.Stalled || f.Property != faults.ProgressProperty {
-		v := f.Violation
-		v.Stalled = f.Verdict == checker.Stalled
-		return e.teller.Anomaly(v, f.Ops, f.Cycle)
-	}
-	if l := e.result.Liveness; l != nil {
-		return e.teller.Stall(e.finding.Violation, l.Lasso)
-	}
-	return e.teller.Stall(e.finding.Violation, nil)
-}
-
-func (e *explainer) start() explain.Start {
-	if len(e.finding.Ops) > 0 {
-		return explain.OfHistory(e.finding.Ops)
-	}
-	return explain.OfViolation(e.finding.Violation)
 }
 
 // records counts those up to the failure as shrinking does: of a stall, until it is plain to see.
@@ -153,7 +117,7 @@ func (e *explainer) operations() int {
 
 // over reports whether the budget is spent. With guests it must have room for a whole rerun.
 func (e *explainer) over() bool {
-	return e.spent >= e.o.Budget || e.result.Guests.Sockets() && e.spent+e.cost() > e.o.Budget || e.interrupted()
+	return e.spent >= e.o.Budget || e.result.Guests.Sockets() && e.spent+e.result.Work() > e.o.Budget || e.interrupted()
 }
 
 func (e *explainer) interrupted() bool { return e.o.Stop != nil && e.o.Stop() }

@@ -25,7 +25,11 @@ func (b *builder) addFaults() {
 			continue
 		}
 		text, note := b.teller.Event(record, b.finding.Subject)
-		b.add(record, text, joined(b.skew(all[i]), note, b.prolonged(all[i]), b.dropped(all[i]), b.erased(all[i]), others[record]), ofFault)
+		note = joined(b.skew(all[i]), note, b.prolonged(all[i]))
+		if !b.sockets { // their restarts say what was erased
+			note = joined(note, b.dropped(all[i]), b.erased(all[i]))
+		}
+		b.add(cmp.Or(all[i].Send, record), text, joined(note, others[record]), ofFault)
 		b.addRestarts(all[i])
 		b.addDelayed(all[i])
 		b.addJumps(all[i])
@@ -170,13 +174,24 @@ func (b *builder) addRestarts(f story.Fault) {
 			if r.Kind != sim.KindBoot || r.Node != crash.Node {
 				continue
 			}
-			text, note := b.teller.Event(r.Seq, b.finding.Subject)
-			if note = joined(note, b.losses(&r)); note != "" {
-				b.add(r.Seq, text, note, ofEffect)
+			if text, _ := b.teller.Event(r.Seq, b.finding.Subject); b.restartNote(&r) != "" {
+				b.add(r.Seq, text, b.restartNote(&r), ofEffect)
 			}
 			break
 		}
 	}
+}
+
+// restartNote says what a node logs and lacks at its restart. Of a guest it also says what the crash has erased.
+func (b *builder) restartNote(boot *sim.Record) string {
+	_, note := b.teller.Event(boot.Seq, b.finding.Subject)
+	if b.sockets {
+		note = b.teller.Elaborate(story.Step{Record: boot.Seq}, b.finding.Violation).Note
+	}
+	if b.sockets && strings.Contains(note, "it has lost ") { // in the terms of Raft
+		return note
+	}
+	return joined(note, b.losses(boot))
 }
 
 // losses says what a node lacks after its restart.
@@ -191,7 +206,7 @@ func (b *builder) losses(boot *sim.Record) string {
 // addDelayed has rows for the first messages that a fault has held back or repeated, if they change their receivers.
 func (b *builder) addDelayed(f story.Fault) {
 	const most = 2
-	if !faultkind.Is(f.Kind, faultkind.HoldsBack) {
+	if !faultkind.Is(f.Kind, faultkind.HoldsBack) || b.sockets {
 		return
 	}
 	shown := 0
