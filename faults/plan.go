@@ -1,6 +1,7 @@
 package faults
 
 import (
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -217,6 +218,10 @@ type Seeds struct {
 	Params []Param  // of their runs; nil: those that the seeds choose
 	Failed []uint64 // some that did, also beyond the first
 	Near
+
+	// With guests, only the seeds with the recipe of Failed[0] may be counted. They follow it at a distance of Every.
+	Recipe string `json:",omitempty"`
+	Every  uint64 `json:",omitempty"`
 }
 
 // Property is a named verdict.
@@ -244,7 +249,7 @@ func (p Plan) Clone() Plan {
 		expect.Properties, expect.Files = slices.Clone(expect.Properties), maps.Clone(expect.Files)
 		expect.Causes, expect.Tested = slices.Clone(expect.Causes), slices.Clone(expect.Tested)
 		if s := expect.Seeds; s != nil {
-			expect.Seeds = &Seeds{slices.Clone(s.Params), slices.Clone(s.Failed), s.Near}
+			expect.Seeds = &Seeds{slices.Clone(s.Params), slices.Clone(s.Failed), s.Near, s.Recipe, s.Every}
 		}
 		if expect.Unpinned != nil {
 			expect.Unpinned = new(expect.Unpinned.Clone())
@@ -380,6 +385,9 @@ func (e *Expect) Check() error {
 	}
 	if n := e.Futures; n.Broken < 0 || n.Broken > n.Of || n.Of > maxNear {
 		return fmt.Errorf("expect: futures is %d of %d; want a total of at most %d, and broken no larger than the total", n.Broken, n.Of, maxNear)
+	}
+	if n := e.Seeds; n != nil && (n.Recipe != "" || n.Every > 0) && (n.Recipe == "" || n.Every == 0 || len(n.Failed) == 0) {
+		return errors.New("expect: seeds needs recipe, every and failed together; delete the first two to count all seeds")
 	}
 	if n := e.Seeds; n != nil && (n.Broken < 0 || n.Broken > n.Of || n.Of > maxNear) {
 		return fmt.Errorf("expect: seeds is %d of %d; want a total of at most %d, and broken no larger than the total", n.Broken, n.Of, maxNear)

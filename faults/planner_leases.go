@@ -41,7 +41,10 @@ func (p *script) holder() sim.NodeID {
 	return last.server
 }
 
-func (p *script) elects() bool { return p.w.Internals().State().Test.Kind == schedule.Consensus }
+func (p *script) elects() bool {
+	test := p.w.Internals().State().Test
+	return test.Kind == schedule.Consensus || test.Elections
+}
 
 func (p *script) awaitHolder() {
 	p.away = nil

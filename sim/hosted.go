@@ -40,6 +40,10 @@ func (k hostedKernel) IsSetup() bool { return k.e.w.isSetup(k.e.m) }
 
 func (k hostedKernel) IsProbe() bool { return uint32(k.e.m.id) == k.e.w.startup.Probe }
 
+func (k hostedKernel) HasKit() bool { return k.e.w.startup.Kit }
+
+func (k hostedKernel) Retire() { k.e.proc.retire() }
+
 func (k hostedKernel) SettingUp() bool { return k.e.w.startup.Holding }
 
 func (k hostedKernel) Interrupt(key any) {

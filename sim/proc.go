@@ -22,6 +22,7 @@ type Proc struct {
 	timeout bool // the last wait ended by its timer
 	running bool // its code is on the scheduler's stack
 	ended   bool
+	retired bool // ClientsDone does not wait for it
 	breaks  bool // at a Breakpoint, when it next returns to its code
 }
 
@@ -163,7 +164,13 @@ func growStack(i int) byte {
 
 func (p *Proc) finish() {
 	p.ended = true
-	if p.m.id.IsClient() {
+	p.retire()
+}
+
+// retire counts a client as done.
+func (p *Proc) retire() {
+	if p.m.id.IsClient() && !p.retired {
+		p.retired = true
 		if !p.w.runsCommands(p.m) {
 			p.w.open--
 		}

@@ -315,6 +315,12 @@ func (d *decoder) seeds(n *node) *faults.Seeds {
 			out.Failed = append(out.Failed, d.natural(item, "a seed", 0))
 		}
 	}
+	if v := f.take("recipe"); v != nil {
+		out.Recipe, _ = d.text(v, "recipe")
+	}
+	if v := f.take("every"); v != nil {
+		out.Every = d.natural(v, "every", 1)
+	}
 	if params := f.take("params"); params != nil {
 		out.Params = d.params(params)
 	}

@@ -230,6 +230,9 @@ func (w *writer) seeds(s *faults.Seeds) string {
 	if len(s.Failed) > 0 {
 		text += ", failed: " + strings.ReplaceAll(fmt.Sprint(s.Failed), " ", ", ")
 	}
+	if s.Recipe != "" {
+		text += fmt.Sprintf(", recipe: %s, every: %d", w.quote(s.Recipe), s.Every)
+	}
 	if len(s.Params) > 0 {
 		text += ", params: {" + w.params(s.Params) + "}"
 	}

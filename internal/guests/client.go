@@ -5,6 +5,9 @@ import "errors"
 // NodeEnv is the variable that tells a Go guest its node and incarnation, as in c2 or c2r3.
 const NodeEnv = "DISTSIM_NODE"
 
+// LingerEnv is set for a client of package protocoltest if its process is to outlive its operations.
+const LingerEnv = "DISTSIM_LINGER"
+
 // Refused is the result of guest.Refused.
 type Refused struct{ Err error }
 

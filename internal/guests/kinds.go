@@ -7,6 +7,8 @@ type Kinds struct {
 	Go      bool // Go guests that talk through sockets
 	Native  bool // native programs that do
 	Console bool // programs of either kind that talk through their standard streams, as Maelstrom's do
+
+	Uncounted bool `json:",omitempty"` // all servers that are Go guests have a State, so their functions cannot be ranked
 }
 
 // KindsOf classifies the programs of some machines.

@@ -21,6 +21,8 @@ type State struct {
 	Timer   time.Duration // when its earliest timer is due; 0: it has none
 	Threads []Thread      // the oldest first
 	Sockets []Socket
+
+	Loopback []uint16 `json:",omitempty"` // the TCP ports that are open only on localhost
 }
 
 // A Thread is a goroutine, or a thread of a native program.

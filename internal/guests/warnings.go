@@ -1,6 +1,7 @@
 package guests
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 )
@@ -10,6 +11,11 @@ const (
 	Recovered  = ", which net/http recovered: " // the value of a panic
 	FirstWrite = "; it first changed "          // a path
 )
+
+// OnlyLoopback completes a sentence about a server whose port is closed to other nodes.
+func OnlyLoopback(port uint16) string {
+	return fmt.Sprintf("listens only on localhost:%d, which other nodes cannot reach; have it listen on :%[1]d", port)
+}
 
 // SameWarning reports whether two warnings count as one.
 func SameWarning(a, b string) bool { return fixedPart(a) == fixedPart(b) }

@@ -597,4 +597,14 @@ const (
 	//  - before: goes on until 16 million events are pending
 	//  - since: [violates `message-storm`](debugging.md#a-message-storm) once more than a million are
 	MessageStorms Rule = 7
+
+	// LingeringClients: the process of a guest client in `protocoltest`, after its last operation
+	//  - before: exits
+	//  - since: [stays alive](own-protocol.md#existing-code), so that its library can finish work in the background
+	LingeringClients Rule = 7
+
+	// ProbedElections: guests that show a `role` and a `term`, in a test with only a probe
+	//  - before: get the recipes of any such test
+	//  - since: first get [those for an elected leader](guest-runs.md#themes)
+	ProbedElections Rule = 7
 )

@@ -87,6 +87,7 @@ func GuestCommitClient(run, read func(ctx context.Context, server, id string) (T
 		case auditing:
 			c.audit()
 		}
+		linger(nil)
 	}
 }
 

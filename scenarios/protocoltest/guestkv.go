@@ -37,6 +37,7 @@ func GuestKVClient(call func(ctx context.Context, server string, id history.ID, 
 		case auditing:
 			c.audit()
 		}
+		linger(nil)
 	}
 }
 

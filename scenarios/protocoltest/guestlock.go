@@ -80,8 +80,8 @@ func (l GuestLock) settings() settings {
 // GuestLockClient returns the main function of the clients of a [GuestLock], for guest.Func.
 //
 // Each attempt to take the lock gets a new client from open, with a name that no other has. The previous client is
-// then closed, if it is an io.Closer. A lock without fencing tokens returns the token 0. Valid is also called while
-// another goroutine waits in Renew.
+// then closed, if it is an io.Closer, and so is the last. A lock without fencing tokens returns the token 0. Valid is
+// also called while another goroutine waits in Renew.
 func GuestLockClient(open func(owner string) LockClient) func() {
 	return func() {
 		h := guestHolder{process: startProcess(lockMaker), open: open}
@@ -96,6 +96,7 @@ func GuestLockClient(open func(owner string) LockClient) func() {
 		case auditing:
 			h.takeOnce()
 		}
+		linger(h.lock)
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"math/rand/v2"
 	"os"
 	"slices"
@@ -73,6 +74,22 @@ func startProcess(maker string) *process {
 	_, _ = fmt.Sscanf(os.Getenv(guests.NodeEnv), "c%dr%d", &p.last.Client, &incarnation) // the first has no number
 	p.last.N = (incarnation - 1) * idsPerIncarnation
 	return p
+}
+
+// lingerTime outlasts the usual faults, and the backoff of a library after them.
+const lingerTime = 5 * time.Minute
+
+// linger follows a client's last operation. An exit would end the work that its library does in the background, such as
+// the release of a lock. The run does not wait for it. It closes the client, if that is an io.Closer.
+func linger(client any) {
+	if os.Getenv(guests.LingerEnv) == "" {
+		return
+	}
+	operations.Retire()
+	if c, ok := client.(io.Closer); ok {
+		c.Close()
+	}
+	time.Sleep(lingerTime)
 }
 
 func (p *process) nextID() history.ID {

@@ -25,6 +25,8 @@ func TestPageShowsWholeShortAdapters(t *testing.T) {
 		code += shownWhole(t, page, name+"_adapter_test.go", 40)
 		code += shownWhole(t, page, "../internal/guestkits/"+name+"_example_test.go", 60)
 	}
+	code += shownWhole(t, page, "../internal/guestkits/election_example_test.go", 40)
+	code += shownWhole(t, page, "../internal/guestkits/saga_example_test.go", 65)
 	for _, block := range regexp.MustCompile("(?s)\n```go\n(.*?)```").FindAllStringSubmatch(page, -1) {
 		if !strings.Contains(code, block[1]) {
 			t.Errorf("the page shows code that no test has:\n%s", block[1])

@@ -11,8 +11,8 @@ import (
 	"testing"
 
 	"distsim/internal/guests"
-	"distsim/sim"
 	"distsim/sim/guest/internal/build"
+	"distsim/sim/guest/internal/host"
 	"distsim/sim/guest/internal/system/wire"
 )
 
@@ -89,10 +89,13 @@ const sdkOutput = "ANTITHESIS_SDK_LOCAL_OUTPUT="
 
 // ownEnv is what this package and the Antithesis SDK need to know in a guest. It follows Program.Env, and of
 // two equal names the first counts.
-func (p Program) ownEnv(id sim.NodeID, incarnation uint32) []string {
-	env := []string{guests.NodeEnv + "=" + id.String(), sdkOutput + wire.AssertionDevice}
-	if incarnation > 1 {
-		env[0] += fmt.Sprint("r", incarnation)
+func (p Program) ownEnv(in host.Incarnation) []string {
+	env := []string{guests.NodeEnv + "=" + in.ID.String(), sdkOutput + wire.AssertionDevice}
+	if in.Number > 1 {
+		env[0] += fmt.Sprint("r", in.Number)
+	}
+	if in.Lingers {
+		env = append(env, guests.LingerEnv+"=1")
 	}
 	if p.fn != "" {
 		env = append(env, wire.FuncEnv+"="+p.fn)

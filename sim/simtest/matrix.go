@@ -21,13 +21,14 @@ func (c resolved) matrixOf(plan faults.Plan, build func(w *sim.World)) *matrix.M
 	if plan.Faults != nil || !plan.Rules().Has(semantics.BaselineComparison) {
 		return nil
 	}
-	return c.matrix(build)
+	return c.matrix(build, plan.Rules())
 }
 
 // matrix is the fault matrix of a test that has only a probe; nil for any other.
-func (c resolved) matrix(build func(w *sim.World)) *matrix.Matrix {
+func (c resolved) matrix(build func(w *sim.World), rules semantics.Rules) *matrix.Matrix {
 	m := c.measure(build)
-	if test := c.scheduled(m.control); test.Kind != schedule.ProbeOnly || !test.Episodes {
+	test := c.scheduled(m.control, rules)
+	if test.Kind != schedule.ProbeOnly || !test.Episodes {
 		return nil
 	}
 	m.listed.Do(func() {
@@ -47,7 +48,7 @@ func (c resolved) matrix(build func(w *sim.World)) *matrix.Matrix {
 			m.matrix = built
 		}
 	})
-	return m.matrix
+	return m.matrix.After(test.BeforeMatrix())
 }
 
 // nameCauses lists those of a run that has failed.

@@ -14,7 +14,7 @@ import (
 )
 
 // scheduled describes the test to the schedule. It assumes that the load turns out fit for episodes.
-func (c resolved) scheduled(control timescale.Control) schedule.Test {
+func (c resolved) scheduled(control timescale.Control, rules semantics.Rules) schedule.Test {
 	test := schedule.Test{Episodes: c.allowsEpisodes(control), Costly: control.Cost.HasCostlyEpisodes()}
 	test.Live = c.Live != nil
 	cuts := c.Faults.Allows("partition")
@@ -23,6 +23,7 @@ func (c resolved) scheduled(control timescale.Control) schedule.Test {
 	switch {
 	case c.Probe != nil && control.Clients == 1:
 		test.Kind = schedule.ProbeOnly
+		test.Elections = cuts && control.HasTerms && rules.Has(semantics.ProbedElections)
 	case cuts && control.Elects:
 		test.Kind = schedule.Consensus
 	case control.Replicas:
@@ -67,7 +68,7 @@ func (c resolved) hasSpecialClients() bool {
 // scheduleOf is the test as the seed of a plan sees it. A baseline is expensive, so only a seed that is due for
 // episodes makes one, to learn whether the load is fit for them.
 func (c resolved) scheduleOf(plan faults.Plan, build func(w *sim.World)) schedule.Test {
-	test := c.scheduled(c.measure(build).control)
+	test := c.scheduled(c.measure(build).control, plan.Rules())
 	test.Batches = c.matrixOf(plan, build).Seeds()
 	if test.Recipe(plan.Seed).Episodes == "" {
 		return test
@@ -78,6 +79,32 @@ func (c resolved) scheduleOf(plan faults.Plan, build func(w *sim.World)) schedul
 	return test
 }
 
+// withRecipe adds to the failed run of a seed which later seeds have its recipe. Those are the baseline for simctl fixed.
+func (c resolved) withRecipe(failed *run.Result) *run.Result {
+	if c.measured == nil || failed.Plan.Expect == nil || failed.Coverage == nil || len(failed.Coverage.Recipes) != 1 {
+		return failed
+	}
+	seed := failed.Plan.Seed
+	every := c.measuredTest(failed.Plan.Rules()).Period(seed)
+	if every == 0 {
+		return failed
+	}
+	out := *failed
+	out.Plan = failed.Plan.Clone()
+	out.Plan.Expect.Seeds = &faults.Seeds{Failed: []uint64{seed}, Recipe: failed.Coverage.Recipes[0].Text, Every: every}
+	return &out
+}
+
+// measuredTest is the test by what has been measured so far.
+func (c resolved) measuredTest(rules semantics.Rules) schedule.Test {
+	test := c.scheduled(c.measured.control, rules)
+	test.Batches = c.measured.matrix.After(test.BeforeMatrix()).Seeds()
+	if b := c.learned(); b != nil && !fitsEpisodes(b) {
+		test.Episodes = false
+	}
+	return test
+}
+
 func fitsEpisodes(b *recovery.Baseline) bool { return b.Unfit == "" && len(b.Requests) > 0 }
 
 // unreached names the recipes that the test allows, and that no run has taken. It is nil if the runs follow no schedule.
@@ -85,12 +112,7 @@ func (c resolved) unreached(taken []run.Counted) (names []string) {
 	if len(taken) == 0 || c.measured == nil {
 		return nil
 	}
-	test := c.scheduled(c.measured.control)
-	test.Batches = c.measured.matrix.Seeds()
-	if b := c.learned(); b != nil && !fitsEpisodes(b) {
-		test.Episodes = false
-	}
-	for _, r := range test.Recipes() {
+	for _, r := range c.measuredTest(semantics.Of(semantics.Current)).Recipes() {
 		reached := slices.ContainsFunc(taken, func(x run.Counted) bool { return x.Text == r.Name })
 		if !reached && (r.Episodes != "" || c.allowsTheme(r.Theme)) {
 			names = append(names, r.Name)

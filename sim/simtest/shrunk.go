@@ -174,7 +174,7 @@ func (r *runner) listSteps(t testing.TB, o *Outcome) {
 func (r *runner) small(t testing.TB, o *Outcome, file string, budget time.Duration) *small {
 	steps := r.steps(t, o, budget, shrunk.Name.MatchString(file))
 	_, steps.BuiltIn = r.cfg.System.(drawsParams)
-	f, err := analysis.Run(r.subject(t), o.Result, steps)
+	f, err := analysis.Run(r.subject(t), r.cfg.withRecipe(o.Result), steps)
 	if err != nil {
 		return nil
 	}
@@ -186,12 +186,12 @@ func (r *runner) small(t testing.TB, o *Outcome, file string, budget time.Durati
 	}
 	original := file
 	file = cmp.Or(out.files.plan, file)
-	if !o.Result.Guests.Any() || len(f.Small.GoGuests) > 0 {
+	if !o.Result.Guests.Any() || len(f.Small.GoGuests) > 0 && !f.Small.Guests.Uncounted {
 		out.lines = r.site.explainLines(file)
 	}
 	out.unfinished, out.resume = r.site.unfinished(&f.Unfinished, file)
-	if out.shrunk && f.Search.Another {
-		out.unfinished += fmt.Sprintf("The first failure, %s, has another anomaly and did not shrink.\nIt may be another bug, so it runs again after your fix.\n", r.site.fromRoot(original))
+	if out.shrunk {
+		out.unfinished += shrunk.Another(f.Search, r.site.fromRoot(original), r.site.fromRoot(file))
 	}
 	return out
 }

@@ -1,8 +1,8 @@
-// Command guestprotocols has small servers of Raft, two-phase commit and a lock, with goroutines, sockets and files.
+// Command guestprotocols has small servers of Raft, two-phase commit, a saga and a lock, with goroutines, sockets and files.
 // Each serves HTTP on port 80, and the variable BUGS switches one bug on.
 //
 //	guestprotocols store N [loop|print|udp]
-//	guestprotocols coordinator|participant|lock
+//	guestprotocols coordinator|participant|saga|lock
 package main
 
 import (
@@ -25,6 +25,8 @@ func main() {
 		server = startStore(id, slices.Contains(os.Args, "loop"), slices.Contains(os.Args, "print"), slices.Contains(os.Args, "udp"))
 	case "lock":
 		server = startLock()
+	case "saga":
+		server = startSaga()
 	default:
 		server = startLedger(os.Args[1] == "coordinator")
 	}

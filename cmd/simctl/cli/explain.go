@@ -150,6 +150,7 @@ type explained struct {
 	Params     shrunk.Changes `json:"changed_params,omitempty"`
 	Unfinished []string       `json:"unfinished,omitempty"` // the steps that were cut short
 	Continue   string         `json:"continue,omitempty"`   // the command that goes on with them
+	Another    string         `json:"another,omitempty"`    // says that the shrunk plan may have another bug than the original
 
 	of    *subject.Subject
 	run   *run.Result // the small one, with its records
@@ -162,7 +163,7 @@ type explained struct {
 func (a *app) reportExplained(r *failure.Report, f *explainFlags) (err error) {
 	doc := &explained{Scenario: r.Failed.Report.Scenario, Seed: r.Failed.Report.Seed, Explanation: r.Why, Before: sizeOf(r.Failed.Result, r.Search.Before),
 		Against: r.Against, Replay: r.Replay, Debug: r.Debug, Params: shrunk.Changed(r.Failed.Plan, r.Plan), Unfinished: r.Unfinished.Notes,
-		of: r.From.Subject, run: r.Small, steps: f.steps}
+		of: r.From.Subject, run: r.Small, steps: f.steps, Another: r.Another()}
 	if r.Saved() {
 		doc.file = cmp.Or(r.File, r.From.Path)
 	}
@@ -220,6 +221,7 @@ func (a *app) showExplained(x *explained, format string) error {
 	case "json":
 		return a.out.json(x)
 	case "mermaid":
+		fmt.Fprint(a.err, x.Another)
 		showUnfinished(a.err, x.Unfinished, x.Continue)
 		return a.drawExplained(x)
 	}
@@ -239,6 +241,7 @@ func (a *app) showExplained(x *explained, format string) error {
 		a.out.printf("debug:  %s\n", printable(x.Debug))
 	}
 	a.showNext(x)
+	a.out.printf("%s", x.Another)
 	showUnfinished(a.out, x.Unfinished, x.Continue)
 	return nil
 }

@@ -109,6 +109,7 @@ func (a *app) shrinkTo(file *subject.Plan, f *shrinkFlags) error {
 		w = a.err
 	}
 	a.showShrunk(w, r)
+	fmt.Fprint(w, r.Another())
 	showUnfinished(w, r.Unfinished.Notes, command)
 	return a.ctx.Err()
 }

@@ -42,6 +42,10 @@ func TestShrinkGoesOn(t *testing.T) {
 	in.do(err)
 	in.do(os.WriteFile(filepath.Join(in.dir, "hidden.yaml"), regexp.MustCompile(`(?s)faults:.*workload:`).ReplaceAll(small, []byte("faults: []\nworkload:")), 0o644))
 	want(3, "fixed hidden.yaml", "its original, whole.yaml, still violates")
+	hidden, err := os.ReadFile(filepath.Join(in.dir, "hidden.yaml"))
+	in.do(err)
+	in.do(os.WriteFile(filepath.Join(in.dir, "unmeasured.yaml"), regexp.MustCompile(`(near|seeds): \{broken: \d+`).ReplaceAll(hidden, []byte("$1: {broken: 0")), 0o644))
+	want(3, "fixed unmeasured.yaml --for 1ns", "its original, whole.yaml, still violates")
 
 	whole := filepath.Join(in.dir, "whole.yaml")
 	data, err := os.ReadFile(whole)

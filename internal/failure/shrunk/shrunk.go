@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"distsim/faults"
+	"distsim/faults/shrink"
 	"distsim/internal/semantics"
 	"distsim/sim"
 	"distsim/sim/run"
@@ -101,6 +102,19 @@ func Doubt(file string, original *run.Result, small faults.Plan) string {
 		text += fmt.Sprintf("The shrunk plan has other parameters: %v.\n", changes)
 	}
 	return text
+}
+
+// Another is the lines about a search that may have ended at another bug; "" if it has not. original and small name the plans.
+func Another(f shrink.Found, original, small string) string {
+	if !f.Another {
+		return ""
+	}
+	how := "has another anomaly"
+	if f.Seen.Costly {
+		how = "stalls without any fault"
+	}
+	return fmt.Sprintf("Shrinking may have ended at another bug, since its result %s. Check both plans after your fix.\n"+
+		"  original: %s\n  shrunk:   %s\n", how, original, small)
 }
 
 // Quotas says after how many operations the plan of a run with guests ends its clients; "" if it ends none.

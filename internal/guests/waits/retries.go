@@ -421,6 +421,11 @@ func (c *chain) closedPort(server conns.Endpoint, since sim.Time, syn *sim.Recor
 	if syn.At < boot { // it may listen by now
 		return
 	}
+	if slices.Contains(s.Loopback, server.Port) {
+		c.add(id, boot, "listens only on localhost", "%v %s", id, guests.OnlyLoopback(server.Port))
+		c.reached(by(evidence.Serves, syn))
+		return
+	}
 	kind, _, _ := strings.Cut(s.Threads[0].Name, " ")
 	subject := fmt.Sprintf("%v has been up since %s, but does not listen there; its main %s", id, phrase.Seconds(boot), kind)
 	c.throughThread(id, &s.Threads[0], subject, boot, by(evidence.Serves, syn))

@@ -122,6 +122,16 @@ func (m *Matrix) Seeds() uint64 {
 	return uint64(len(m.Batches))
 }
 
+// After returns the matrix with some seeds before it, which have no cells. m may be nil.
+func (m *Matrix) After(seeds uint64) *Matrix {
+	if m == nil || seeds == 0 {
+		return m
+	}
+	later := *m
+	later.Batches = slices.Concat(make([][]Cell, seeds), m.Batches)
+	return &later
+}
+
 // Batch has the cells of a seed; nil if its faults are random.
 func (m *Matrix) Batch(seed uint64) []Cell {
 	if seed == 0 || seed > m.Seeds() {

@@ -169,3 +169,18 @@ func TestChoicesOfSavedPlansStay(t *testing.T) {
 		t.Errorf("got %s, want %s", got, want)
 	}
 }
+
+func TestRecipesComeBackAfterTheirPeriod(t *testing.T) {
+	tests := []Test{{Kind: ProbeOnly, Episodes: true, Batches: 30, Elections: true}, {Kind: ProbeOnly, Episodes: true, Batches: 3}}
+	for _, kind := range kinds {
+		tests = append(tests, Test{Kind: kind, Episodes: true})
+	}
+	for _, test := range tests {
+		for seed := uint64(1); seed < 60; seed++ {
+			name, period := test.Recipe(seed).Name, test.Period(seed)
+			if (period == 0) != (name == FaultMatrix) || test.Recipe(seed+period).Name != name || test.Recipe(seed+7*period).Name != name {
+				t.Errorf("%+v: seed %d has %s, and the period %d", test, seed, name, period)
+			}
+		}
+	}
+}

@@ -29,6 +29,14 @@ var Ages = []time.Duration{oneMinute, twoMinutes, fiveMinutes, tenMinutes}
 // laterAges are those from which an aged seed draws after the first round.
 var laterAges = []time.Duration{oneMinute, oneMinute, oneMinute, oneMinute, oneMinute, twoMinutes, twoMinutes, fiveMinutes, tenMinutes}
 
+// elections are the rows for an elected leader that a test with only a probe gets; see Test.Elections.
+var elections = []row{
+	{theme: IsolatedLeader},
+	{theme: RivalCandidates, ownBoot: true},
+	{theme: ShortTerms, late: true},
+	{theme: LateVotes, late: true},
+}
+
 // tables has the rows of each kind of test. testdata/results/recipes.md records the bugs that each row finds.
 // Test.table leaves out those that do not apply.
 var tables = [...][]row{

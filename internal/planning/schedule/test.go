@@ -25,6 +25,34 @@ type Test struct {
 	Episodes bool   // its load can run again after a fault
 	Costly   bool   // its episodes are so expensive that few seeds get extra runs
 	Batches  uint64 // of the fault matrix; they take the first seeds, and the table follows
+
+	// Elections says that a test with only a probe has an elected leader. Its table then begins with the rows for that.
+	// Batches counts their seeds too, and the matrix takes the place of the next rows.
+	Elections bool
+}
+
+// BeforeMatrix is the number of seeds that precede the fault matrix.
+func (t Test) BeforeMatrix() uint64 {
+	if t.Elections {
+		return uint64(len(elections))
+	}
+	return 0
+}
+
+func (t Test) inMatrix(seed uint64) bool { return t.BeforeMatrix() < seed && seed <= t.Batches }
+
+// Period is a distance at which a seed's recipe keeps coming back; 0 for a seed of the fault matrix.
+func (t Test) Period(seed uint64) uint64 {
+	period := uint64(t.Rows())
+	switch {
+	case seed == 0 || t.inMatrix(seed):
+		return 0
+	case t.Recipe(seed).Episodes != "":
+		return episodeCycle * period
+	case seed <= t.Batches:
+		return (t.Batches/period + 1) * period
+	}
+	return period
 }
 
 // Recipe returns that of a seed. Seed 0 stands for all seeds, and leaves everything to the general planners.
@@ -35,11 +63,14 @@ func (t Test) Recipe(seed uint64) Recipe {
 	switch {
 	case seed == 0:
 		return Recipe{Name: string(Scenes), Theme: Scenes, AddsKind: true}
-	case seed <= t.Batches:
+	case t.inMatrix(seed):
 		return batch(seed)
 	}
 	table := t.table()
-	position := seed - t.Batches - 1
+	position := seed - 1
+	if !t.Elections {
+		position -= t.Batches
+	}
 	round := position / uint64(len(table))
 	index := int(position % uint64(len(table)))
 	x := table[index]
@@ -70,7 +101,9 @@ func (t Test) Recipes() (all []Recipe) {
 			all = append(all, r)
 		}
 	}
-	add(1)
+	for i := range t.BeforeMatrix() + 1 {
+		add(1 + i)
+	}
 	for i := range uint64(episodeCycle * t.Rows()) {
 		add(t.Batches + 1 + i)
 	}
@@ -86,6 +119,9 @@ func (t Test) table() []row {
 	rows := slices.DeleteFunc(slices.Clone(tables[t.Kind]), func(x row) bool {
 		return x.theme == IsolatedLeader && !hasLeader || x.theme == SlowHolder && !t.Skewed || x.theme == DivergingLogs && !t.Live
 	})
+	if t.Elections {
+		rows = slices.Concat(elections, rows)
+	}
 	if len(rows)%settlePeriod == 0 { // the same few themes would always wait for late effects
 		rows = append(rows, row{theme: Scenes})
 	}

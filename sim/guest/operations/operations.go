@@ -35,6 +35,9 @@ func End(begun note.Note, output any, err error) {
 	record(&end)
 }
 
+// Retire tells the simulator that the client is done, so that the run does not wait for its process to exit.
+func Retire() { record(&note.Note{Op: note.Retires}) }
+
 // notes is the stream to the simulator.
 var notes struct {
 	sync.Mutex

@@ -34,6 +34,12 @@ type Kernel interface {
 	// IsProbe reports whether the node is the probe, whose whole run is one operation, and whose failure is none of the run.
 	IsProbe() bool
 
+	// HasKit reports whether the clients are those of package protocoltest.
+	HasKit() bool
+
+	// Retire counts a client as done, although its process goes on.
+	Retire()
+
 	// SettingUp reports whether the run is in its setup phase.
 	SettingUp() bool
 

@@ -17,6 +17,9 @@ type sample struct {
 	broken  int    // violations of the property; 0: any number
 	records uint64 // of all runs together; 0: any number
 
+	recipe   string // after a change, only passes with it count; "": all do
+	patience int    // runs that count, for each violation and one more; 0: any number
+
 	failed func(faults.Plan) // is called with each that fails as before; may be nil
 }
 
@@ -67,7 +70,8 @@ func (x sample) complete(counted, violations int, spent uint64) bool {
 	enough := x.enough > 0 && counted >= x.enough
 	refuted := x.broken > 0 && violations >= x.broken
 	exhausted := x.records > 0 && spent >= x.records
-	return enough || refuted || exhausted
+	rare := x.patience > 0 && counted >= x.patience*(violations+1)
+	return enough || refuted || exhausted || rare
 }
 
 // count runs a sample and counts each trace once, unless it fails otherwise. It also returns the first plan that fails as before.
@@ -99,7 +103,9 @@ func (s *sampler) count(x sample) (share faults.Near, example *faults.Plan) {
 		}
 		switch s.outcome(plan, r) {
 		case passes:
-			share.Of++
+			if s.baseline || x.recipe == "" || follows(r, x.recipe) {
+				share.Of++
+			}
 		case failsAsBefore:
 			share.Of++
 			share.Broken++

@@ -31,6 +31,7 @@ const (
 const (
 	fewFailures = 3 // about ten times their seeds must then pass
 	mostSeeds   = 3000
+	guestSeeds  = 20        // that only search
 	freshSeeds  = 1_000_000 // the seeds after a change follow this one
 )
 
@@ -39,6 +40,9 @@ const (
 func MeasureSeeds(s reduce.Subject, p faults.Plan, property string, o Options) *faults.Seeds {
 	if p.Expect == nil || p.Expect.Seeds == nil {
 		return nil
+	}
+	if hasRecipe(p) && o.Stop != nil && o.Stop() {
+		return p.Expect.Seeds
 	}
 	x, err := newSampler(s, p, property, o)
 	if err != nil || run.Promised(x.result.Declared, property) != run.Holds {
@@ -49,15 +53,21 @@ func MeasureSeeds(s reduce.Subject, p faults.Plan, property string, o Options) *
 	}
 	x.baseline, x.judge = true, reduce.NewJudge(s, x.result, property) // another anomaly may be another bug
 	out := &faults.Seeds{Params: p.Expect.Seeds.Params}
+	known := p.Expect.Seeds.Failed
+	if hasRecipe(p) { // the test has seen them fail, and runs of guests are costly
+		*out = *p.Expect.Seeds
+		out.Failed, known = slices.Clone(known), nil
+	}
 	note := func(failing faults.Plan) {
 		if !slices.Contains(out.Failed, failing.Seed) {
 			out.Failed = append(out.Failed, failing.Seed)
 		}
 	}
-	known := p.Expect.Seeds.Failed
 	x.count(sample{plan: func(i int) faults.Plan { return seeded(p, known[i]) }, runs: len(known), failed: note})
-	first := sample{plan: func(i int) faults.Plan { return seeded(p, uint64(1+i)) }, runs: mostSeeds, broken: fewFailures, records: baselineRecords, failed: note}
-	if Enough(p.Expect.Near) > 0 && reduce.IsPlain(p) { // a fix mostly leaves a part of a longer plan without effect
+	first := sample{plan: func(i int) faults.Plan { return nthSeed(p, uint64(1+i)) }, runs: mostSeeds, broken: fewFailures, records: baselineRecords, failed: note}
+	if x.result.Guests.Any() && Enough(p.Expect.Near) == 0 {
+		first.records = huntRecords // Options.Stop has the budget
+	} else if Enough(p.Expect.Near) > 0 && reduce.IsPlain(p) && !hasRecipe(p) { // a fix mostly leaves a part of a longer plan without effect
 		first.records = glanceRecords
 	}
 	out.Near, _ = x.count(first)
@@ -67,6 +77,37 @@ func MeasureSeeds(s reduce.Subject, p faults.Plan, property string, o Options) *
 // seeded is the plan that leaves everything to a seed.
 func seeded(p faults.Plan, seed uint64) faults.Plan {
 	return faults.Plan{Version: p.Version, Scenario: p.Scenario, Params: p.Expect.Seeds.Params, Seed: seed}
+}
+
+// nthSeed is the plan of one of the seeds that are counted, from 1. With a recipe, the first failure is not among them.
+func nthSeed(p faults.Plan, n uint64) faults.Plan {
+	if s := p.Expect.Seeds; hasRecipe(p) {
+		n = s.Failed[0] + n*s.Every
+	}
+	return seeded(p, n)
+}
+
+// hasRecipe reports whether a plan counts only the seeds of one recipe, which fail far more often than others.
+func hasRecipe(p faults.Plan) bool {
+	return p.Expect != nil && p.Expect.Seeds != nil && p.Expect.Seeds.Every > 0 && len(p.Expect.Seeds.Failed) > 0
+}
+
+// follows reports whether a run has a recipe. A change of the test may have moved that to other seeds.
+func follows(r *run.Result, recipe string) bool {
+	return r.Coverage != nil && slices.ContainsFunc(r.Coverage.Recipes, func(c run.Counted) bool { return c.Text == recipe })
+}
+
+// withSeeds lets Check search further seeds for a plan with guests that records none.
+func (s *sampler) withSeeds(p faults.Plan) faults.Plan {
+	if !s.result.Guests.Any() || p.Expect == nil || p.Expect.Seeds != nil || run.Promised(s.result.Declared, s.property) != run.Holds {
+		return p
+	}
+	p = p.Clone()
+	p.Expect.Seeds = &faults.Seeds{}
+	if s.subject.Sizes != nil {
+		p.Expect.Seeds.Params = p.Params
+	}
+	return p
 }
 
 // EnoughSeeds is as [Enough], for what MeasureSeeds has counted. s may be nil.
@@ -92,7 +133,14 @@ func searchedSeeds(s *faults.Seeds) int {
 func (s *sampler) checkSeeds(p faults.Plan, needed bool) (out *Seeds, example *faults.Plan) {
 	was := p.Expect.Seeds
 	out = &Seeds{Failed: was.Failed, Before: was.Near, Enough: EnoughSeeds(was)}
-	others := sample{plan: func(i int) faults.Plan { return seeded(p, freshSeeds+uint64(1+i)) }, runs: searchedSeeds(was), enough: out.Enough, broken: 1, records: huntRecords}
+	others := sample{plan: func(i int) faults.Plan { return nthSeed(p, freshSeeds+uint64(1+i)) }, runs: searchedSeeds(was), broken: 1, records: huntRecords}
+	if s.result.Guests.Any() {
+		others.runs = min(others.runs, guestSeeds)
+		if out.Enough > most { // they would take hours
+			out.Enough = 0
+		}
+	}
+	others.enough, others.recipe = out.Enough, was.Recipe
 	if needed && out.Enough > 0 {
 		others.runs, others.records = margin*out.Enough, 0
 	}

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/faults/planfile"
 	"distsim/sim/run"
 	"distsim/sim/run/certify"
 	"distsim/sim/run/reduce"
@@ -40,6 +41,40 @@ func TestSeedsDecideWhatPerturbedPlansCannot(t *testing.T) {
 		got, err := certify.Check(hiding(seeded), plan, "check", certify.Options{})
 		if err != nil || got.Verdict != certify.Moved || got.Seeds.Fails == 0 {
 			t.Errorf("%s, while all perturbed plans pass: got %+v, %v; want a seed that fails", name, got, err)
+		}
+	}
+}
+
+func TestOnlySeedsOfTheRecipeAreEvidence(t *testing.T) {
+	const failed, every = 3, 10
+	bug := store{draw: "y", odds: 30, jitter: time.Millisecond}
+	withRecipe := func(s store, name string) reduce.Subject {
+		return reduce.Subject{Run: func(p faults.Plan, o run.Options) (*run.Result, error) {
+			if p.Faults == nil && p.Seed%every != failed {
+				t.Errorf("seed %d has another recipe", p.Seed)
+			}
+			r, err := s.subject().Run(p, o)
+			if err == nil {
+				r.Coverage = &run.Coverage{Recipes: []run.Counted{{Text: name}}}
+			}
+			return r, err
+		}}
+	}
+	plan := recorded(t, bug, faults.Plan{})
+	plan.Expect.Near, plan.Expect.Futures = faults.Near{}, faults.Futures{}
+	plan.Expect.Seeds = &faults.Seeds{Failed: []uint64{failed}, Recipe: "resets", Every: every}
+	plan.Expect.Seeds = certify.MeasureSeeds(withRecipe(bug, "resets"), plan, "check", certify.Options{})
+	text, err := planfile.Encode(plan)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if plan, err = planfile.Decode("plan", text); err != nil {
+		t.Fatal(err)
+	}
+	for recipe, want := range map[string]certify.Verdict{"resets": certify.Fixed, "pauses": certify.Moved} {
+		got, err := certify.Check(withRecipe(store{jitter: bug.jitter}, recipe), plan, "check", certify.Options{})
+		if err != nil || got.Verdict != want {
+			t.Errorf("a fix, after which those seeds have %s: got %+v, %v; want %s", recipe, got, err, want)
 		}
 	}
 }

@@ -80,7 +80,11 @@ func search(s Subject, whole *judge, failing *run.Result, o Options) (shrink.Fou
 		system.Listed = nil // guests generate their own operations
 		system.Blamed = func(p faults.Plan) ([]faults.Entry, uint64) { return whole.blamed(p, failing.WentOn) }
 	}
-	return shrink.Search(failing.Plan, system, o)
+	small, err := shrink.Search(failing.Plan, system, o)
+	f := found(failing, whole.property)
+	stalls := failing.Guests.Any() && f != nil && f.Verdict == checker.Stalled // all stalls of a property have one symptom
+	small.Another = stalls && len(failing.Plan.Faults) > 0 && len(small.Plan.Faults) == 0
+	return small, err
 }
 
 // system is the judge as a search asks it.

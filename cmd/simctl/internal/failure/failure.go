@@ -19,6 +19,7 @@ import (
 	"distsim/internal/failure/analysis"
 	"distsim/internal/failure/shrunk"
 	"distsim/scenarios"
+	"distsim/sim/input/escape"
 	"distsim/sim/run"
 	"distsim/sim/run/account"
 	"distsim/sim/run/causes"
@@ -120,6 +121,9 @@ func (r *Report) checkGuests() error {
 	case !r.Failed.Result.Guests.Any():
 	case r.From.SkipsPackages():
 		return errors.New("--lines-skip does not apply to guests; leave it out")
+	case r.From.Probed() && r.Failed.Result.Guests.Uncounted:
+		return errors.New("--lines needs coverage counters, and the servers have none because their guest.Program sets State.Type; " +
+			"leave --lines out, or print the state and set State.Prefix")
 	case other != nil && other.Twin == nil && other.Sources == nil && r.Failed.Result.World != nil:
 		return errors.New("--against: guests are compiled from the working directory, so another simctl would not have the other sources; " +
 			"name a git revision, a folder, or a scenario with the other program")
@@ -243,6 +247,12 @@ func (r *Report) save(out *files.Out) (path string, err error) {
 		return "", fmt.Errorf("--out: %w", err)
 	}
 	return path, nil
+}
+
+// Another is the lines that say that shrinking may have ended at another bug, or "".
+func (r *Report) Another() string {
+	original := cmp.Or(r.From.Path, fmt.Sprint("seed ", r.Failed.Plan.Seed))
+	return shrunk.Another(r.Search, escape.Line(original), escape.Line(cmp.Or(r.File, "not in a file; -o FILE saves it")))
 }
 
 // Saved reports whether a file has the plan of the explained run: the one that was written, or

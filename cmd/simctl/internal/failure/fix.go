@@ -85,22 +85,22 @@ func CheckFix(ctx context.Context, p *subject.Plan, o FixOptions) (f Fix, err er
 		return f, err
 	}
 	f.Certificate, err = triage.CheckFix(p.Scenario.Subject(), p.Plan, property, certify.Options{Stop: stop, Ran: estimating(p, o.Progress)})
-	if err == nil && f.Verdict == certify.There {
-		f.Original = runOriginal(p, property)
-	}
-	if err == nil && f.Verdict == certify.Fixed {
-		f.doubtFix(p, property)
+	if err == nil && ctx.Err() == nil {
+		f.addOriginal(runOriginal(p, property))
 	}
 	return f, p.Blame(err)
 }
 
-// doubtFix withdraws the verdict if the original of a shrunk plan still fails. That may have another mechanism.
-func (f *Fix) doubtFix(small *subject.Plan, property string) {
-	o := runOriginal(small, property)
-	if o == nil || o.Passes || o.Run.OutsideModel != nil || cause.First(o.Run, property) == "" {
-		return
+// addOriginal takes the run of a shrunk plan's original, which may be nil. If that still fails, perhaps by another
+// mechanism, the change is no fix.
+func (f *Fix) addOriginal(o *Original) {
+	switch {
+	case f.Verdict == certify.There:
+		f.Original = o
+	case o == nil || o.Passes || f.Example != nil || cause.First(o.Run, f.Property) == "":
+	case o.Run.OutsideModel == nil || f.Verdict != certify.Fixed:
+		f.Verdict, f.Example, f.Original = certify.Moved, &o.Run.Plan, o
 	}
-	f.Verdict, f.Example, f.Original = certify.Moved, &o.Run.Plan, o
 }
 
 // estimating passes on the number of runs, and after the first few notes how long all will take. The first run is

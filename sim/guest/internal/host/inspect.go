@@ -14,7 +14,7 @@ import (
 )
 
 // Running implements guests.Process.
-func (n *node) Running() bool { return n.process != nil && !n.ended && !n.killed }
+func (n *node) Running() bool { return n.process != nil && !n.ended && !n.killed && !n.ops.retired }
 
 // Listens implements guests.Process.
 func (n *node) Listens() bool { return n.Running() && n.net != nil && n.net.Listens() }

@@ -39,6 +39,7 @@ func (n *node) Inspect() (guests.State, bool) {
 		}
 	}
 	n.addWaits(&s)
+	s.Loopback = n.net.LoopbackPorts()
 	return s, true
 }
 

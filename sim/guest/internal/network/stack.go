@@ -24,6 +24,9 @@ const (
 
 // Stack is the network of one incarnation. Apply and Handle change its state; Flush sends what follows from that.
 type Stack struct {
+	// RefusedLocal is told of a connection to a port that is open only on localhost; may be nil.
+	RefusedLocal func(port uint16)
+
 	TimeWait *TimeWait         // of its machine; may be nil
 	Rules    semantics.Rules   // select its timeouts
 	Decodes  bool              // its segments have their parts also in a run that is not recorded
@@ -39,6 +42,7 @@ type Stack struct {
 	exited  bool
 
 	ports    map[uint16]listener
+	loopback map[uint16]bool // the ports on which the guest listens only there
 	conns    map[int64]*conn
 	incoming map[origin]*conn // those that peers have opened
 	lastID   int64            // of these
@@ -71,7 +75,8 @@ type service struct {
 func New(env *sim.Env, kernel hosted.Network, tell func(*wire.Message)) *Stack {
 	s := &Stack{
 		env: env, kernel: kernel, tell: tell,
-		ports: map[uint16]listener{}, conns: map[int64]*conn{}, incoming: map[origin]*conn{}, names: map[service]string{},
+		ports: map[uint16]listener{}, loopback: map[uint16]bool{},
+		conns: map[int64]*conn{}, incoming: map[origin]*conn{}, names: map[service]string{},
 	}
 	kernel.Outlive(s)
 	return s
@@ -80,10 +85,16 @@ func New(env *sim.Env, kernel hosted.Network, tell func(*wire.Message)) *Stack {
 // Listens reports whether a TCP port is open.
 func (s *Stack) Listens() bool { return len(s.ports) > 0 }
 
+// LoopbackPorts lists the TCP ports that are open only on localhost.
+func (s *Stack) LoopbackPorts() []uint16 {
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(s.loopback)), func(port uint16) bool { return !s.loopback[port] })
+}
+
 // Apply carries out an effect of the guest. It ignores one that makes no sense.
 func (s *Stack) Apply(m *wire.Message) {
 	switch m.Kind {
 	case wire.Listen:
+		s.loopback[m.Local.Port()] = m.Peer.IsLoopback()
 		s.ports[m.Local.Port()] = listener{m.N, wire.Reuse(m.Time), wire.Buffer(m.ID)}
 		if m.N != wire.PortOpen && m.N != wire.PortFull {
 			delete(s.ports, m.Local.Port())

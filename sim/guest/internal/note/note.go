@@ -19,6 +19,9 @@ type Note struct {
 	Why     string          // unless the outcome is OK
 }
 
+// Retires is the Op of a note that says that the client has made its last operation.
+const Retires = 0
+
 func init() {
 	for _, v := range []any{ops.Op{}, ops.Result{}, ops.CRDT{}, ops.CRDTValue{}, ops.EventOp{}, ops.EventAnswer{},
 		ops.Lock{}, ops.LockResult{}, ops.Transaction{}, ops.Settlement{},

@@ -56,7 +56,7 @@ func newCodeTable(s reduce.Subject, failing guestRun) (*codeTable, reduce.Subjec
 	case again.Hash != failing.Hash:
 		return nil, s, errors.New("the guests take another course when they are compiled with counters; they may depend on memory addresses")
 	case len(t.latest) == 0:
-		return nil, s, errors.New("no Go guest has run code of its module outside test files, and native programs have no source lines")
+		return nil, s, errors.New("no Go guest has run code of its module outside test files; native programs and those with State.Type have no counters")
 	}
 	t.add(failing)
 	t.own = t.latest

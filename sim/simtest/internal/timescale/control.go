@@ -42,6 +42,7 @@ type Control struct {
 	Replicas   bool // three servers or more run one program, and talk to each other
 	Led        bool // one of several servers shows that it leads or coordinates
 	Elects     bool // three servers or more seem to elect a leader
+	HasTerms   bool // three servers or more show a role and a term
 	Clients    int  // with the probe
 
 	Events    int  // of handlers, rounded

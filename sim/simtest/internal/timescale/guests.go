@@ -69,6 +69,7 @@ func measureGuests(test Test) (_ Scale, control Control) {
 		restore()
 		control.Replicas = asked.areReplicas(r.World)
 		control.Led, control.Elects = led.isLed(), led.isElected(r.World, control.Replicas)
+		control.HasTerms = haveTerms(r.World)
 		control.Failed = r.Verdict().Broken()
 		control.Hopeless = !test.AllowNoSuccess && !test.Scripted && !control.Failed && sameError(r.Operations)
 		if s.LateWork = withMargin(late.length()); s.LateWork > 0 {

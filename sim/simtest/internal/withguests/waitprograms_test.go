@@ -19,13 +19,17 @@ import (
 )
 
 // broker answers POP after a second, and BLOCK never. It forgets a JOIN in a crash, and runs one transaction at a time.
-// With the argument "shy" it does not listen.
+// With the argument "shy" it does not listen, and with "local" only on localhost.
 var broker = guest.Func(func() {
 	if os.Args[1] == "shy" {
 		time.Sleep(100 * time.Hour)
 	}
 	joined, transaction := false, make(chan bool, 1)
-	listener, _ := net.ListenTCP("tcp", &net.TCPAddr{Port: 7000})
+	address := &net.TCPAddr{Port: 7000}
+	if os.Args[1] == "local" {
+		address.IP = net.IPv4(127, 0, 0, 1)
+	}
+	listener, _ := net.ListenTCP("tcp", address)
 	for {
 		conn, _ := listener.AcceptTCP()
 		conn.SetKeepAlive(false)

@@ -15,6 +15,7 @@ import (
 	"distsim/checker/story"
 	"distsim/faults"
 	"distsim/internal/evidence/evidencetest"
+	"distsim/internal/failure/shrunk"
 	"distsim/sim"
 	"distsim/sim/guest"
 	"distsim/sim/run"
@@ -211,6 +212,27 @@ func TestWaitsNameAServerThatKeepsExiting(t *testing.T) {
 	r := stuckRun(t, stuckSystem(nil, broker.Node("shy"), fragile.Node()), "starts")
 	checkChain(t, r.Stories()[0].Waits, "n2 has exited … times since 0.0…; the last time, … exited with status 1…",
 		"n2 has tried to connect to port 7000 of n1 … and is refused", "n1 has been up since 0.000s, but does not listen there; …")
+}
+
+func TestWaitsNameAServerThatListensOnlyOnLocalhost(t *testing.T) {
+	const want = "n1 listens only on localhost:7000, which other nodes cannot reach; have it listen on :7000"
+	fragile := fragile
+	fragile.Restart = time.Second
+	r := stuckRun(t, stuckSystem(nil, broker.Node("local"), fragile.Node()), "starts")
+	checkChain(t, r.Stories()[0].Waits, "n2 has exited …", "n2 has tried to connect to port 7000 of n1 … and is refused", want)
+	if got := r.Coverage.Warnings; len(got) != 1 || got[0].Text != want {
+		t.Errorf("got the warnings %v, want %q", got, want)
+	}
+}
+
+func TestShrinkingSaysThatAStallHasLostItsFaults(t *testing.T) {
+	s := stuckSystem(closer.Node(), broker.Node(""))
+	r := stuckRun(t, s, "operations-return", crashOf(1, sim.KeepAll))
+	small, err := reduce.Reduce(reduce.Subject{Run: s.Run}, r, "operations-return", reduce.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	check(t, shrunk.Another(small, "a.yaml", "b.yaml"), "stalls without any fault", "original: a.yaml", "shrunk:   b.yaml")
 }
 
 func TestDeadlockShowsTheHolderFirst(t *testing.T) {

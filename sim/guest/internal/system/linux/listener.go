@@ -62,6 +62,9 @@ func (t *stream) announce() {
 	if n.tcp.lookup(0, m.Local, hasRoom) != nil {
 		m.N = wire.PortOpen
 	}
+	if m.N == wire.PortClosed && t.state == streamListening && t.local.inet.IsLoopback() {
+		m.Peer = t.local.inet
+	}
 	t.s.emit(&m)
 }
 

@@ -29,7 +29,7 @@ const (
 	Credit                       // both ways; N: how many more bytes of Data have left the buffer
 	Datagram                     // both ways; Peer; Local; Data; ID: its TOS byte; N: 1 if the sender wants to know of Unreachable
 	Unreachable                  // both ways: no socket took a Datagram; Peer; Local
-	Listen                       // effect; Local; N: PortClosed, PortOpen or PortFull; ID: the receive buffer, or 0; Time: its Reuse
+	Listen                       // effect; Local; N: PortClosed, PortOpen or PortFull; ID: the receive buffer, or 0; Time: its Reuse; Peer: a listener on loopback, or 0
 	Connect                      // effect; Peer; Local; N: its Reuse
 	Close                        // effect: Fin, and nothing more will be read; with N 1 it comes back as an event when all is acknowledged or lost
 	Configure                    // effect; N and Time: see Timeouts
