@@ -81,7 +81,7 @@ func (c resolved) scheduleOf(plan faults.Plan, build func(w *sim.World)) schedul
 
 // withRecipe adds to the failed run of a seed which later seeds have its recipe. Those are the baseline for simctl fixed.
 func (c resolved) withRecipe(failed *run.Result) *run.Result {
-	if c.measured == nil || failed.Plan.Expect == nil || failed.Coverage == nil || len(failed.Coverage.Recipes) != 1 {
+	if c.measured == nil || failed.Coverage == nil || len(failed.Coverage.Recipes) != 1 {
 		return failed
 	}
 	seed := failed.Plan.Seed
@@ -90,8 +90,7 @@ func (c resolved) withRecipe(failed *run.Result) *run.Result {
 		return failed
 	}
 	out := *failed
-	out.Plan = failed.Plan.Clone()
-	out.Plan.Expect.Seeds = &faults.Seeds{Failed: []uint64{seed}, Recipe: failed.Coverage.Recipes[0].Text, Every: every}
+	out.Plan.Expect = &faults.Expect{Seeds: &faults.Seeds{Failed: []uint64{seed}, Recipe: failed.Coverage.Recipes[0].Text, Every: every}}
 	return &out
 }
 

@@ -12,6 +12,7 @@ import (
 	"distsim/scenarios/protocoltest"
 	"distsim/sim"
 	"distsim/sim/guest"
+	"distsim/sim/run/reduce"
 	"distsim/sim/simtest"
 )
 
@@ -55,6 +56,16 @@ func TestClientFinishesItsBackgroundWork(t *testing.T) {
 	})
 }
 
+// A quota would end a holder before its release, so the shrunk plan would also fail after a fix.
+func TestShrinkingEndsNoClientOfAStalledLock(t *testing.T) {
+	k := lockOf(t, "never-expires", lazyClient)
+	failed := replay(t, k.Config(), faults.Plan{Semantics: semantics.LingeringClients.Before(), Seed: 1, Faults: []faults.Entry{}}, k.Build).Result
+	seen, fails := reduce.NewJudge(reduce.Subject{}, failed, faults.ProgressProperty).Seen(failed)
+	if !fails || seen.Asked != nil {
+		t.Errorf("got a failure: %t, and the quotas %v; want one without quotas", fails, seen.Asked)
+	}
+}
+
 func TestElectionWithOnlyAProbeGetsItsRecipesFirst(t *testing.T) {
 	member := program(t, "", ofCore)
 	cfg := simtest.Standard()
@@ -79,5 +90,5 @@ func (sagaKit) Config() simtest.Config { return sagaConfig() }
 func (k sagaKit) Build(w *sim.World)   { buildSaga(w, k.server) }
 
 func TestSagaThatIsNotResumedIsFound(t *testing.T) {
-	detect(t, sagaKit{program(t, "forgets-sagas", guest.State{})}, "saga")
+	detect(t, sagaKit{program(t, "forgets-sagas", guest.State{})}, "atomic-saga")
 }
