@@ -215,6 +215,10 @@ func (p *script) feedSuccessor() {
 	p.deposed = p.away
 	p.cut(p.deposed)
 	p.cutLeader()
+	if p.hasOnlyProbe() {
+		p.untilServed(1)
+		return
+	}
 	p.until(p.failoverTime(), func() bool { return *p.cluster.askedAt.Of(p.lead) >= p.began() })
 }
 

@@ -42,9 +42,11 @@ func (p *script) holder() sim.NodeID {
 }
 
 func (p *script) elects() bool {
-	test := p.w.Internals().State().Test
-	return test.Kind == schedule.Consensus || test.Elections
+	return p.w.Internals().State().Test.Kind == schedule.Consensus || p.hasOnlyProbe()
 }
+
+// hasOnlyProbe reports whether the servers elect a leader, and no client writes to them.
+func (p *script) hasOnlyProbe() bool { return p.w.Internals().State().Test.Elections }
 
 func (p *script) awaitHolder() {
 	p.away = nil

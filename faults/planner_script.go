@@ -72,7 +72,13 @@ func (p *script) served() int {
 }
 
 // untilServed ends the stage after so many successes, right at the acknowledgement of a write.
+// A probe makes no writes, so with only that it ends with an election, or soon if none is due.
 func (p *script) untilServed(n int) {
+	if p.hasOnlyProbe() {
+		p.untilElected()
+		p.patience = p.timeout() / 2
+		return
+	}
 	p.until(p.failoverTime(), func() bool { return p.hasJustWritten() && p.served() >= n })
 }
 
@@ -163,6 +169,10 @@ func (p *script) hasJustWritten() bool {
 // serve is a stage without faults.
 func (p *script) serve() {
 	p.away = nil
+	if p.hasOnlyProbe() {
+		p.lastFor(p.timeout() / 5)
+		return
+	}
 	p.until(p.failoverTime(), func() bool { return p.hasJustWritten() && p.served() >= 2*len(p.working()) && p.allServed() })
 	if p.model.Busy > 0 && len(p.begun) == 0 { // the clients may have fewer operations, or only reads
 		p.patience = min(p.patience, p.model.Busy/4)

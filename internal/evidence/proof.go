@@ -17,23 +17,24 @@ type Claim string
 
 // The claims, each with its records.
 const (
-	OperationOpen    Claim = "operation is open"   // its invocation
-	OperationsFailed Claim = "operations failed"   // their ends
-	ThreadWaits      Claim = "thread waits"        // none
-	HoldsMutex       Claim = "thread holds mutex"  // none
-	FunctionEnded    Claim = "function has ended"  // the fault before which a goroutine ran it
-	Connecting       Claim = "waits to connect"    // the SYN
-	Unanswered       Claim = "waits for a reply"   // the request
-	NoData           Claim = "waits for data"      // the SYN, and the subscription or the last request if there is one
-	Repeated         Claim = "has sent repeatedly" // the requests, or the SYNs
-	NotSentAgain     Claim = "no longer sends"     // the last such request
-	LastRequest      Claim = "has gone silent"     // its last request, or its last SYN
-	StillSends       Claim = "still sends"         // one such request
-	Unread           Claim = "has not read"        // the request, and the arrival of its reply
-	HoldsLocks       Claim = "session holds locks" // the request that got them, and the session's last one
-	Down             Claim = "is down"             // the crash or exit
-	KeepsExiting     Claim = "keeps exiting"       // the exits
-	Logged           Claim = "has logged"          // the last line of each entry
+	OperationOpen    Claim = "operation is open"    // its invocation
+	OperationsFailed Claim = "operations failed"    // their ends
+	ThreadWaits      Claim = "thread waits"         // none
+	HoldsMutex       Claim = "thread holds mutex"   // none
+	FunctionEnded    Claim = "function has ended"   // the fault before which a goroutine ran it
+	Connecting       Claim = "waits to connect"     // the SYN
+	Unanswered       Claim = "waits for a reply"    // the request
+	NoData           Claim = "waits for data"       // the SYN, and the subscription or the last request if there is one
+	Repeated         Claim = "has sent repeatedly"  // the requests, or the SYNs
+	NotSentAgain     Claim = "no longer sends"      // the last such request
+	LastRequest      Claim = "has gone silent"      // its last request, or its last SYN
+	StillSends       Claim = "still sends"          // one such request
+	Unread           Claim = "has not read"         // the request, and the arrival of its reply
+	HoldsLocks       Claim = "session holds locks"  // the request that got them, and the session's last one
+	Down             Claim = "is down"              // the crash or exit
+	KeepsExiting     Claim = "keeps exiting"        // the exits
+	OnlyLoopback     Claim = "listens on localhost" // none
+	Logged           Claim = "has logged"           // the last line of each entry
 )
 
 // A Link is why a sentence bears on the one before it, or on the violation.

@@ -422,7 +422,7 @@ func (c *chain) closedPort(server conns.Endpoint, since sim.Time, syn *sim.Recor
 		return
 	}
 	if slices.Contains(s.Loopback, server.Port) {
-		c.add(id, boot, "listens only on localhost", "%v %s", id, guests.OnlyLoopback(server.Port))
+		c.add(id, boot, "listens only on localhost", "%v %s", id, guests.OnlyLoopback(server.Port)).proves(evidence.OnlyLoopback)
 		c.reached(by(evidence.Serves, syn))
 		return
 	}

@@ -64,6 +64,7 @@ func TestOnlySeedsOfTheRecipeAreEvidence(t *testing.T) {
 	plan.Expect.Near, plan.Expect.Futures = faults.Near{}, faults.Futures{}
 	plan.Expect.Seeds = &faults.Seeds{Failed: []uint64{failed}, Recipe: "resets", Every: every}
 	plan.Expect.Seeds = certify.MeasureSeeds(withRecipe(bug, "resets"), plan, "check", certify.Options{})
+	plan.Scenario = "store"
 	text, err := planfile.Encode(plan)
 	if err != nil {
 		t.Fatal(err)
