@@ -15,6 +15,7 @@ import (
 	"distsim/internal/delve"
 	"distsim/internal/failure/analysis"
 	"distsim/internal/failure/shrunk"
+	"distsim/internal/lazyregexp"
 	"distsim/sim"
 	"distsim/sim/run"
 	"distsim/sim/run/account"
@@ -199,6 +200,8 @@ func (r *runner) small(t testing.TB, o *Outcome, file string, budget time.Durati
 // errTestFailed means that the test's own code has called t.Error or t.Fatal in a rerun.
 var errTestFailed = errors.New("the test failed while its run was shrunk")
 
+var seedSubtest = lazyregexp.New(`/\^?seed-\d`)
+
 // steps are the budgets and deadlines for the analysis of a failed run.
 func (r *runner) steps(t testing.TB, o *Outcome, budget time.Duration, isShrunk bool) analysis.Options {
 	shrink, later := r.budgets(o.Result, budget)
@@ -211,7 +214,7 @@ func (r *runner) steps(t testing.TB, o *Outcome, budget time.Duration, isShrunk 
 		}
 		return t.Failed() && !failedBefore || late()
 	}}
-	search.AnyAnomaly = !r.began.IsZero() && (r.hunt.Drawn || r.order.from != r.order.to) && r.mustKeep(o) == ""
+	search.AnyAnomaly = !r.began.IsZero() && (r.hunt.Drawn || r.order.from != r.order.to) && r.mustKeep(o) == "" && !selects(seedSubtest)
 	if r.cfg.Parallel {
 		search.Width = runtime.GOMAXPROCS(0)
 	}
