@@ -56,7 +56,7 @@ func init() {
 }
 
 func TestOnlyATestOfManySeedsReportsAnotherAnomaly(t *testing.T) {
-	const note = "has another anomaly and needs more faults"
+	const note = "Shrinking may have ended at another bug, since its result has another anomaly"
 	s, seed := rareAnomaly(), 1
 	isRare := func(o *Outcome) bool { return o.Failed() && o.Result.Findings[0].Evidence.OwnAnomaly == "rare loss" }
 	for ; !isRare(Try(s.cfg, uint64(seed), func(w *sim.World) { s.build(t, w) })); seed++ {
@@ -66,7 +66,7 @@ func TestOnlyATestOfManySeedsReportsAnotherAnomaly(t *testing.T) {
 	}
 	several, one := fmt.Sprintf("SIM_SHRINK=100ms SIM_SEEDS=%d-300", seed), fmt.Sprint("SIM_SHRINK=100ms SIM_SEED=", seed)
 	m := newModule(t)
-	m.fails(t, "with a rare anomaly", several, "common loss", "1 fault", fmt.Sprintf("seed-%d.yaml, %s", seed, note))
+	m.fails(t, "with a rare anomaly", several, "common loss", "1 fault", note, fmt.Sprintf("seed-%d.yaml\n", seed), "  original: ", "  shrunk:   ")
 	if plans := m.plans(t); len(plans) != 2 {
 		t.Errorf("got the plans %v, want the first failure's and the shrunk one", plans)
 	}

@@ -31,7 +31,7 @@ const (
 const (
 	fewFailures = 3 // about ten times their seeds must then pass
 	mostSeeds   = 3000
-	guestSeeds  = 20        // that only search
+	guestSeeds  = 20        // for a baseline, and for a search
 	freshSeeds  = 1_000_000 // the seeds after a change follow this one
 )
 
@@ -65,9 +65,12 @@ func MeasureSeeds(s reduce.Subject, p faults.Plan, property string, o Options) *
 	}
 	x.count(sample{plan: func(i int) faults.Plan { return seeded(p, known[i]) }, runs: len(known), failed: note})
 	first := sample{plan: func(i int) faults.Plan { return nthSeed(p, uint64(1+i)) }, runs: mostSeeds, broken: fewFailures, records: baselineRecords, failed: note}
-	if x.result.Guests.Any() && Enough(p.Expect.Near) == 0 {
-		first.records = huntRecords // Options.Stop has the budget
-	} else if Enough(p.Expect.Near) > 0 && reduce.IsPlain(p) && !hasRecipe(p) { // a fix mostly leaves a part of a longer plan without effect
+	switch sure := Enough(p.Expect.Near) > 0; {
+	case x.result.Guests.Any() && sure:
+		first.runs = 2 * fewFailures
+	case x.result.Guests.Any():
+		first.runs = guestSeeds
+	case sure && reduce.IsPlain(p): // a fix mostly leaves a part of a longer plan without effect
 		first.records = glanceRecords
 	}
 	out.Near, _ = x.count(first)
