@@ -1,10 +1,10 @@
 package shrink
 
 import (
-	"strings"
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/planning/faultkind"
 )
 
 // grain is what durations are rounded to, for the eye.
@@ -38,7 +38,7 @@ func milder(e faults.Entry) []faults.Entry {
 
 // onSingleClocks is a fault of several clocks, aimed at each of them alone.
 func onSingleClocks(f faults.Fault) (all []faults.Fault) {
-	if ids := named(f); len(ids) > 1 && strings.HasPrefix(string(f.Kind()), "clock_") {
+	if ids := named(f); len(ids) > 1 && faultkind.Is(f.Kind(), faultkind.Clock) {
 		for _, id := range ids {
 			all = append(all, faults.Retarget(f, faults.On(id)))
 		}
