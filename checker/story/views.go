@@ -139,9 +139,3 @@ func (c *cast) ledBefore(seq uint64) bool {
 	}
 	return false
 }
-
-// isBelief reports whether a field says what a node is, or whom it follows.
-func isBelief(field string) bool {
-	last := field[strings.LastIndexByte(field, '.')+1:]
-	return last == "role" || last == "term" || last == "section" || role.Of(last) == role.Leader
-}

@@ -38,8 +38,8 @@ type Test interface {
 	Summarize(*Sweep)
 
 	// Report describes a run with its records as go test does without shrinking, but for the raw trace. It is the rerun of a plan
-	// that expects something.
-	Report(*run.Result, *faults.Expect) string
+	// that expects something. Unless stop is nil, further reruns test the faults until it returns true.
+	Report(r *run.Result, want *faults.Expect, stop func() bool) string
 }
 
 // Traits are what differs between the hunts of tests.
@@ -55,11 +55,11 @@ type Traits struct {
 // Unmeasured has the methods of a Test that only a measured one needs.
 type Unmeasured struct{}
 
-func (Unmeasured) Control(func(string)) Control              { return Control{} }
-func (Unmeasured) KeepIn(Store)                              {}
-func (Unmeasured) Baseline() []byte                          { return nil }
-func (Unmeasured) Summarize(*Sweep)                          {}
-func (Unmeasured) Report(*run.Result, *faults.Expect) string { return "" }
+func (Unmeasured) Control(func(string)) Control                           { return Control{} }
+func (Unmeasured) KeepIn(Store)                                           {}
+func (Unmeasured) Baseline() []byte                                       { return nil }
+func (Unmeasured) Summarize(*Sweep)                                       {}
+func (Unmeasured) Report(*run.Result, *faults.Expect, func() bool) string { return "" }
 
 // A Store keeps the results of a test's runs between commands. Its methods may be called in parallel.
 type Store interface {

@@ -112,3 +112,30 @@ func TestOwnAnomaliesAreSeparateCauses(t *testing.T) {
 	m.know(t, "version: 1\ncause: fresh: lost file: "+released+"\nreason: only one is known\n")
 	m.fails(t, "with two anomalies", quickly, "fresh: stale read: "+released)
 }
+
+func TestReportForSimctlRerunsOnlyIfItCanBeStopped(t *testing.T) {
+	s, runs := twoAnomalies(), 0
+	test, _ := ForSimctl(s.cfg, func(w *sim.World) {
+		runs++
+		s.build(t, w)
+	}, advice.GoTest)
+	for seed := uint64(1); seed <= 200; seed++ {
+		failed, _ := test.Run(seedPlan(seed), run.Options{Records: true})
+		if len(failed.Findings) == 0 {
+			continue
+		}
+		want := failed.Recorded().Expect
+		want.Original = "seed.yaml"
+		reruns := func(stop func() bool) int {
+			runs = 0
+			test.Report(failed, want, stop)
+			return runs
+		}
+		plain, stopped, free := reruns(nil), reruns(func() bool { return true }), reruns(func() bool { return false })
+		if plain > 0 || stopped > 0 || free == 0 {
+			t.Errorf("got %d reruns without a stop, %d after one and %d before one", plain, stopped, free)
+		}
+		return
+	}
+	t.Fatal("no seed fails")
+}

@@ -134,7 +134,7 @@ func (r *runner) small(t testing.TB, o *Outcome, file string, budget time.Durati
 	}
 	out.unfinished, out.resume = r.site.unfinished(&f.Unfinished, file)
 	if out.shrunk {
-		out.unfinished += shrunk.Another(f.Search, r.site.fromRoot(original), r.site.fromRoot(file))
+		out.unfinished += shrunk.Another(f.Search, r.site.fromRoot(original), r.site.fromRoot(file)).String()
 	}
 	return out
 }

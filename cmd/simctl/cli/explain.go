@@ -140,7 +140,7 @@ type explained struct {
 	Params     shrunk.Changes `json:"changed_params,omitempty"`
 	Unfinished []string       `json:"unfinished,omitempty"` // the steps that were cut short
 	Continue   string         `json:"continue,omitempty"`   // the command that goes on with them
-	Another    string         `json:"another,omitempty"`    // says that the shrunk plan may have another bug than the original
+	Another    *shrunk.Switch `json:"another,omitempty"`    // says that the shrunk plan may have another bug than the original
 
 	of    *subject.Subject
 	run   *run.Result // the small one, with its records

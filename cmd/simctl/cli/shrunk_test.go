@@ -52,4 +52,6 @@ func TestShrinkGoesOn(t *testing.T) {
 	in.do(err)
 	in.do(os.WriteFile(whole, regexp.MustCompile(`(?s)faults:.*`).ReplaceAll(data, []byte("faults: []\n")), 0o644))
 	want(1, "fixed small.yaml", "not fixed", doubt, "The shrunk plan has other parameters: ")
+	in.do(os.Remove(whole))
+	want(1, "fixed small.yaml", "original plan", "not run", "original: whole.yaml: the file is missing")
 }

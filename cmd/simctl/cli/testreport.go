@@ -76,10 +76,12 @@ func (a *app) describeTest(plans *failure.Finds, rep *scenarios.HuntReport, f *h
 			t.logs = lastLogLines(r.Result)
 			continue
 		}
-		if x.Small != nil {
+		var stop func() bool
+		if x.Small != nil { // it has few faults to test
+			stop = a.interrupted
 			t.summaries[x] = fmt.Sprintf("Seed %d, shrunk to %v:\n", x.Seed, x.Small.Size)
 		}
-		t.summaries[x] += test.Report(r.Result, p.Plan.Expect)
+		t.summaries[x] += test.Report(r.Result, p.Plan.Expect, stop)
 	}
 	return t, nil
 }
@@ -97,7 +99,7 @@ func (t *testReport) describePlans(s *subject.Subject, rep *scenarios.HuntReport
 	}
 	r, err := p.Run(scenarios.Options{Records: true})
 	if err == nil {
-		t.plans = append(t.plans, "", p.Scenario.Test.Report(r.Result, p.Plan.Expect), caveats(r.Result.Coverage))
+		t.plans = append(t.plans, "", p.Scenario.Test.Report(r.Result, p.Plan.Expect, nil), caveats(r.Result.Coverage))
 	}
 	return err
 }

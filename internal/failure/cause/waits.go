@@ -3,9 +3,11 @@ package cause
 import (
 	"slices"
 
+	"distsim/checker"
 	"distsim/checker/story"
 	"distsim/internal/lazyregexp"
 	"distsim/sim/run"
+	"distsim/sim/run/reduce"
 )
 
 var namesFunction = lazyregexp.New(` (in|runs) [\w-]+\.[\w(]`)
@@ -38,4 +40,30 @@ func clientNames(r *run.Result) (names []string) {
 		}
 	}
 	return names
+}
+
+// StallsOtherwise reports whether two runs with guests both stall a property, but with other causes or roots of their chains
+// of waits. It repeats a run that lacks its records.
+func StallsOtherwise(s reduce.Subject, first, second *run.Result, property string) bool {
+	stalls := func(f run.Finding) bool { return f.Property == property && f.Verdict == checker.Stalled }
+	var names []Names
+	for _, r := range []*run.Result{first, second} {
+		if !r.Guests.Any() || !slices.ContainsFunc(r.Findings, stalls) {
+			return false
+		}
+		if r.Trace == nil || uint64(len(r.Trace.Records())) < r.Trace.Len {
+			o := run.Options{Records: true}
+			if !r.WentOn { // or else the failure needs the extra time
+				o.Property = property
+			}
+			var err error
+			if r, err = s.Run(r.Plan, o); err != nil {
+				return false
+			}
+		}
+		if i := slices.IndexFunc(r.Findings, stalls); i >= 0 {
+			names = append(names, Names{narrowIn(r, &r.Findings[i]), nameIn(r, &r.Findings[i], r.Stories())})
+		}
+	}
+	return len(names) == 2 && names[0] != names[1]
 }

@@ -3,6 +3,7 @@
 package shrunk
 
 import (
+	"cmp"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -13,6 +14,7 @@ import (
 	"distsim/faults/shrink"
 	"distsim/internal/semantics"
 	"distsim/sim"
+	"distsim/sim/input/escape"
 	"distsim/sim/run"
 	"distsim/sim/run/reduce"
 )
@@ -104,17 +106,31 @@ func Doubt(file string, original *run.Result, small faults.Plan) string {
 	return text
 }
 
-// Another is the lines about a search that may have ended at another bug; "" if it has not. original and small name the plans.
-func Another(f shrink.Found, original, small string) string {
-	if !f.Another {
+// A Switch says that a search may have ended at another bug.
+type Switch struct {
+	Reason   string `json:"reason"`           // "anomaly" or "stall": what differs
+	Original string `json:"original"`         // the file of the first plan, or else "seed N"
+	Shrunk   string `json:"shrunk,omitempty"` // the file of the result, if it has one
+}
+
+// Another is the Switch of a search; nil if it has kept the bug. original and small name the plans.
+func Another(f shrink.Found, original, small string) *Switch {
+	switch {
+	case !f.Another:
+		return nil
+	case f.Seen.Costly:
+		return &Switch{"stall", original, small}
+	}
+	return &Switch{"anomaly", original, small}
+}
+
+// String is its lines, which are short enough to be indented; "" for nil.
+func (s *Switch) String() string {
+	if s == nil {
 		return ""
 	}
-	how := "has another anomaly"
-	if f.Seen.Costly {
-		how = "stalls without any fault"
-	}
-	return fmt.Sprintf("Shrinking may have ended at another bug, since its result %s. Check both plans after your fix.\n"+
-		"  original: %s\n  shrunk:   %s\n", how, original, small)
+	return fmt.Sprintf("Shrinking may have ended at another bug, since its result has another %s.\nCheck both plans after your fix.\n"+
+		"  original: %s\n  shrunk:   %s\n", s.Reason, escape.Line(s.Original), escape.Line(cmp.Or(s.Shrunk, "not in a file; -o FILE saves it")))
 }
 
 // Quotas says after how many operations the plan of a run with guests ends its clients; "" if it ends none.

@@ -23,6 +23,7 @@ type Conn struct {
 	Unpaired bool
 
 	Opened      *sim.Record // the first SYN; nil for UDP
+	LastSyn     *sim.Record // the latest transmission of that
 	Accepted    *sim.Record // the first SYN-ACK of the process that has the connection; nil: there is none
 	Established bool        // the client has received a SYN-ACK
 	LastData    *sim.Record // the latest first transmission of data by either end; nil: there is none

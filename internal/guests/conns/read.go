@@ -131,6 +131,8 @@ func (n *Traffic) sent(r *sim.Record, p *guests.Packet, underWay bool) {
 	x := transmission{Packet: p, conn: c, toServer: toServer}
 	switch {
 	case p.ByFault:
+	case n.nameOf(r) == syn:
+		c.LastSyn = r
 	case n.nameOf(r) == synAck && (c.Accepted == nil || c.Accepted.Inc != r.Inc):
 		c.Accepted = r
 	case n.closes(r, p) && toServer:

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"distsim/internal/guests"
 	"distsim/internal/guests/tracetest"
 	"distsim/sim"
 )
@@ -42,7 +43,7 @@ func TestGrantThatItsClientNeverReads(t *testing.T) {
 	c1 := sim.Client(1)
 	tracetest.Rule(t, "probably the last grant, since c1 later gets 409 Conflict; c1 never learns of it, and calls no release", func(given tracetest.Given) string {
 		s := tracetest.New()
-		first := s.Invoke("acquire(l1)")
+		first := s.Invoke(tracetest.Either(given("the same lock"), "acquire(l1)", "acquire(l2)"))
 		client, server := s.Dial(c1, n1)
 		s.Deliver(client.Send("POST /acquire?owner=c1.1"))
 		reply := server.Send(tracetest.Either(given("another answer"), "200 OK", "409 Conflict"))
@@ -52,10 +53,58 @@ func TestGrantThatItsClientNeverReads(t *testing.T) {
 		if !given("no release") {
 			s.Complete(s.Invoke("release(l1)"), "released")
 		}
+		if !given("no later grant") {
+			other := s.Invoke("acquire(l1)")
+			s.Call(c1, n1, "POST /acquire?owner=c1.3", "409 Conflict")
+			s.Call(c1, n1, "POST /acquire?owner=c1.3", "200 OK")
+			s.Complete(other, "refused")
+		}
+		if !given("no grant by another server") {
+			s.Complete(s.Invoke("acquire(l1)"), "granted")
+		}
 		second := s.Invoke(tracetest.Either(given("a lock"), "acquire(l1)", "get(k1)"))
 		s.Call(c1, n1, "POST /acquire?owner=c1.2", "409 Conflict")
 		s.Complete(second, "refused")
 		s.Wait(c1, time.Minute)
 		return fmt.Sprint(UnreadGrant(s.Trace(), []sim.NodeID{c1}, s.Len()))
 	})
+}
+
+func TestUnreadDenialIsNoGrant(t *testing.T) {
+	s, c1 := tracetest.New(), sim.Client(1)
+	s.Invoke("acquire(l1)")
+	client, server := s.Dial(c1, n1)
+	s.Deliver(client.Send("Lock{Owner:c1.1}"))
+	s.Lose(server.Send("{Granted:false}"))
+	s.Call(c1, n1, "Lock{Owner:c1.2}", "{Granted:true}")
+	s.Wait(c1, time.Minute)
+	if rows := UnreadGrant(s.Trace(), []sim.NodeID{c1}, s.Len()); rows != nil {
+		t.Errorf("got %v", rows)
+	}
+}
+
+func TestFailedCallLastsUntilItsLastSyn(t *testing.T) {
+	tell := func(given tracetest.Given) string {
+		s := tracetest.New()
+		write := func(file string) {
+			s.Wait(n2, 300*time.Millisecond)
+			s.Disk(n2, file, sim.KindWrite)
+			s.Record(s.Len()).K = 16
+		}
+		s.Call(n1, n2, "PREPARE c1.3", "prepared")
+		s.Add(sim.KindCrash, n1, 0, "", "")
+		client, _ := s.Sockets(n2, n1)
+		s.Lose(client.Control("tcp.Syn"))
+		write("meanwhile")
+		if !given("down throughout") {
+			s.Boot(n1)
+		}
+		s.Wait(n2, time.Second)
+		s.Lose(client.Packet("tcp.Syn", guests.Packet{Resent: true}))
+		write("log")
+		s.Wait(n2, time.Second)
+		return fmt.Sprint(FailedCalls(s.Trace(), []sim.NodeID{n2}, func(string) bool { return true }, s.Len()))
+	}
+	tracetest.Rule(t, "n1 is down, so it gets no answer", tell)
+	tracetest.Want(t, tell(func(string) bool { return true }), `bytes to "log"`, "!meanwhile")
 }

@@ -150,3 +150,12 @@ func closingQuote(text string, opening int) int {
 	}
 	return len(text)
 }
+
+// Call splits the text of an operation into its kind and its first argument, without quotes: put(k1,"a") gives put and k1.
+func Call(text string) (kind, first string) {
+	kind, first, _ = strings.Cut(text, "(")
+	if end := strings.IndexAny(first, ",)"); end >= 0 {
+		first = first[:end]
+	}
+	return kind, strings.Trim(first, `"`)
+}

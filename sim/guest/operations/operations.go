@@ -36,7 +36,12 @@ func End(begun note.Note, output any, err error) {
 }
 
 // Retire tells the simulator that the client is done, so that the run does not wait for its process to exit.
-func Retire() { record(&note.Note{Op: note.Retires}) }
+// It returns the note that it has sent.
+func Retire() note.Note {
+	last := note.Note{Op: note.Retires}
+	record(&last)
+	return last
+}
 
 // notes is the stream to the simulator.
 var notes struct {

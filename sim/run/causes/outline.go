@@ -34,7 +34,7 @@ func (e *explainer) explainOutline(out *Explanation) {
 		return
 	}
 	out.outline, out.finding = told, e.finding
-	out.Headline, out.Tested = told.Headline, told.Tested
+	out.Headline, out.Tested, out.MoreFaults = told.Headline, told.Tested, told.MoreFaults
 	out.Cycle, out.Meaning, out.Waits = told.Cycle, told.Meaning, told.Waits
 	out.Account = account.Of(e.subject.Run, e.result, e.finding.Property)
 	if out.Account != nil {
@@ -51,6 +51,7 @@ func (e *explainer) explainOutline(out *Explanation) {
 	}
 	slices.SortFunc(e.facts, func(a, b fact) int { return byTime(&a, &b) })
 	for _, f := range e.facts {
+		f.Fault = f.Fault || out.guests && f.like == "fault"
 		out.Steps = append(out.Steps, f.Step)
 	}
 	if !e.o.TextOnly && !(out.guests && e.o.NoRates) {

@@ -15,8 +15,8 @@ import (
 	"distsim/sim/transcript/phrase"
 )
 
-// WriteText writes the outline, the steps if the plan pins their order, and the unusual steps. With a width other than 0,
-// longer lines are wrapped.
+// WriteText writes the outline, the steps if the plan pins their order, and the unusual steps. Lines longer than width are wrapped.
+// A width of 0 is [outline.Width] for the outline, and no limit for the rest.
 func (x *Explanation) WriteText(w io.Writer, width int) error {
 	text := x.Outline(width) + wrapped(x.appendix, width)
 	if x.Nearest != nil {
@@ -41,9 +41,10 @@ func (x *Explanation) told() (*story.Story, *run.Finding) {
 		return x.outline, x.finding
 	}
 	s := &story.Story{Property: x.Property, Headline: x.Headline, Detail: x.Detail, Tested: x.Tested, Waits: x.Waits, Cycle: x.Cycle, Meaning: x.Meaning}
+	guessed := strings.HasSuffix(x.Tested, "are a guess.") // such faults get no mark
 	for _, step := range x.Steps {
 		s.Steps = append(s.Steps, story.Step{AtNS: step.AtNS, Record: step.Record, Text: step.Text, Note: step.Note,
-			Clocks: step.Clocks, Impossible: step.Impossible, Fault: step.Fault})
+			Clocks: step.Clocks, Impossible: step.Impossible, Fault: step.Fault && !guessed})
 	}
 	return s, &run.Finding{}
 }

@@ -59,6 +59,21 @@ func (b *builder) sample() (shown []uint64, others map[uint64]string) {
 	return shown, others
 }
 
+// hiddenFaults counts the needed faults that have no step. If none was tested, any before the violation may be needed.
+func (b *builder) hiddenFaults(steps []story.Step) (n int) {
+	if b.needs.tested {
+		marked := slices.DeleteFunc(slices.Clone(steps), func(s story.Step) bool { return !s.Fault })
+		return max(b.needs.count-len(marked), 0)
+	}
+	for _, f := range b.teller.Faults() {
+		shown := slices.ContainsFunc(steps, func(s story.Step) bool { return s.Record == f.Struck.Fault || s.Record == f.Send })
+		if !shown && b.needs.planned[f.Struck.Fault] && f.Struck.Fault <= b.last {
+			n++
+		}
+	}
+	return n
+}
+
 // kindOf is that of the fault at a record. Of a single message or sync, it says what has happened to that.
 func (b *builder) kindOf(record uint64) string {
 	if i := slices.IndexFunc(b.trace.Struck, func(f sim.Struck) bool { return f.Fault == record }); i >= 0 {

@@ -2,15 +2,16 @@ package outline
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
+	"unicode"
 
 	"distsim/checker"
+	"distsim/checker/explain"
 	"distsim/checker/story"
 	"distsim/internal/guests/follow"
 	"distsim/internal/guests/guesttrace"
-	"distsim/internal/lazyregexp"
+	"distsim/internal/guests/words"
 	"distsim/sim"
 	"distsim/sim/history"
 )
@@ -88,9 +89,29 @@ func (b *builder) unreadGrant() []follow.Remark {
 	return follow.UnreadGrant(b.trace, waiting, b.last)
 }
 
-var digits = lazyregexp.New(`\d+`)
+// otherItems are the other keys or IDs of the kinds of operation that the history has for the item of the violation.
+func (b *builder) otherItems() (all []string) {
+	items, kinds := b.items(), map[string]bool{}
+	for _, op := range b.result.Operations {
+		kind, item := words.Call(op.Call())
+		kinds[kind] = kinds[kind] || slices.Contains(items, item)
+	}
+	for _, op := range b.result.Operations {
+		if kind, item := words.Call(op.Call()); kinds[kind] && item != "" && !slices.Contains(items, item) {
+			all = append(all, item)
+		}
+	}
+	return all
+}
 
-// isAboutOtherItem reports whether a step of guests names an item like that of the violation, but not that one.
+// namesItem reports whether a text has an item. One that could be a number, a plain word or a node must be in quotes.
+func namesItem(text, item string) bool {
+	_, notANode := sim.ParseNodeID(item)
+	isDistinct := strings.ContainsAny(item, "0123456789") && strings.ContainsFunc(item, unicode.IsLetter) && notANode != nil
+	return isDistinct && explain.Mentions(text, item) || strings.Contains(text, `"`+item+`"`)
+}
+
+// isAboutOtherItem reports whether a step of guests names another key or ID of the history, but not that of the violation.
 func (b *builder) isAboutOtherItem(s story.Step) bool {
 	text := s.Text + " " + s.Note
 	named := slices.ContainsFunc(b.finding.Ops, func(op history.Op) bool { return op.Invoked == s.Record || op.Returned == s.Record })
@@ -101,11 +122,7 @@ func (b *builder) isAboutOtherItem(s story.Step) bool {
 	if ops := b.finding.Ops; len(ops) > 0 && ops[0].Invoked < s.Record && s.Record < ops[0].Returned {
 		text = s.Text // the reply to a read may list other items, and show that it lacks this one
 	}
-	return slices.ContainsFunc(b.items(), func(item string) bool {
-		alike := regexp.MustCompile(`\b` + digits.ReplaceAllString(regexp.QuoteMeta(item), `\d+`) + `\b`)
-		found := alike.FindAllString(text, -1)
-		return len(found) > 0 && !slices.Contains(found, item)
-	})
+	return slices.ContainsFunc(b.otherItems(), func(item string) bool { return namesItem(text, item) })
 }
 
 // isBystander reports whether a step of guests that the verdict does not name comes after the violation, or ends an operation

@@ -80,11 +80,7 @@ func search(s Subject, whole *judge, failing *run.Result, o Options) (shrink.Fou
 		system.Listed = nil // guests generate their own operations
 		system.Blamed = func(p faults.Plan) ([]faults.Entry, uint64) { return whole.blamed(p, failing.WentOn) }
 	}
-	small, err := shrink.Search(failing.Plan, system, o)
-	f := found(failing, whole.property)
-	stalls := failing.Guests.Any() && f != nil && f.Verdict == checker.Stalled // all stalls of a property have one symptom
-	small.Another = stalls && len(failing.Plan.Faults) > 0 && len(small.Plan.Faults) == 0
-	return small, err
+	return shrink.Search(failing.Plan, system, o)
 }
 
 // system is the judge as a search asks it.

@@ -19,7 +19,6 @@ import (
 	"distsim/internal/failure/analysis"
 	"distsim/internal/failure/shrunk"
 	"distsim/scenarios"
-	"distsim/sim/input/escape"
 	"distsim/sim/run"
 	"distsim/sim/run/account"
 	"distsim/sim/run/causes"
@@ -249,10 +248,9 @@ func (r *Report) save(out *files.Out) (path string, err error) {
 	return path, nil
 }
 
-// Another is the lines that say that shrinking may have ended at another bug, or "".
-func (r *Report) Another() string {
-	original := cmp.Or(r.From.Path, fmt.Sprint("seed ", r.Failed.Plan.Seed))
-	return shrunk.Another(r.Search, escape.Line(original), escape.Line(cmp.Or(r.File, "not in a file; -o FILE saves it")))
+// Another is nil unless shrinking may have ended at another bug.
+func (r *Report) Another() *shrunk.Switch {
+	return shrunk.Another(r.Search, cmp.Or(r.From.Path, fmt.Sprint("seed ", r.Failed.Plan.Seed)), r.File)
 }
 
 // Saved reports whether a file has the plan of the explained run: the one that was written, or

@@ -10,9 +10,7 @@ import (
 	"distsim/cmd/simctl/internal/subject"
 	"distsim/internal/failure/analysis"
 	"distsim/internal/failure/cause"
-	"distsim/internal/failure/shrunk"
 	"distsim/internal/hunt"
-	"distsim/sim/run"
 	"distsim/sim/run/certify"
 	"distsim/sim/run/reduce"
 	"distsim/sim/run/triage"
@@ -23,7 +21,7 @@ import (
 type Fix struct {
 	*certify.Certificate
 	Against  *Baseline `json:"against,omitempty"`
-	Original *Original `json:"original,omitempty"` // of a shrunk plan, if only one of the two still fails, or both do
+	Original *Original `json:"original,omitempty"` // nil unless the plan is a shrunk one
 
 	OutOfTime bool `json:"out_of_time,omitempty"` // the budget has ended the runs
 }
@@ -50,13 +48,6 @@ type Baseline struct {
 	Name   string `json:"-"`                // for people
 }
 
-// Original is how the original of a shrunk plan ends.
-type Original struct {
-	File   string      `json:"file"`
-	Passes bool        `json:"passes"`
-	Run    *run.Result `json:"-"`
-}
-
 // CheckFix runs a plan that used to violate a property, and similar ones. With FixOptions.Against, the plan is first
 // replaced by the one that that version records, with its failure counts. When the context or the budget ends, it
 // returns what it has.
@@ -67,6 +58,7 @@ func CheckFix(ctx context.Context, p *subject.Plan, o FixOptions) (f Fix, err er
 		f.OutOfTime = f.OutOfTime || o.Budget.After(0, false) != hunt.GoesOn
 		return f.OutOfTime || ctx.Err() != nil
 	}
+	original := originalOf(p) // measuring may replace the plan that names it
 	property, against := o.Property, o.Against
 	if property == "" {
 		property, err = expected(p)
@@ -85,21 +77,22 @@ func CheckFix(ctx context.Context, p *subject.Plan, o FixOptions) (f Fix, err er
 		return f, err
 	}
 	f.Certificate, err = triage.CheckFix(p.Scenario.Subject(), p.Plan, property, certify.Options{Stop: stop, Ran: estimating(p, o.Progress)})
-	if err == nil && ctx.Err() == nil {
-		f.addOriginal(runOriginal(p, property))
+	if err == nil && original != nil {
+		original.run(ctx, property)
+		f.addOriginal(original)
 	}
 	return f, p.Blame(err)
 }
 
-// addOriginal takes the run of a shrunk plan's original, which may be nil. If that still fails, perhaps by another
-// mechanism, the change is no fix.
+// addOriginal takes the run of a shrunk plan's original. Unless that passes, or has only known causes, the change is no fix.
 func (f *Fix) addOriginal(o *Original) {
-	switch {
-	case f.Verdict == certify.There:
-		f.Original = o
-	case o == nil || o.Passes || f.Example != nil || cause.First(o.Run, f.Property) == "":
-	case o.Run.OutsideModel == nil || f.Verdict != certify.Fixed:
-		f.Verdict, f.Example, f.Original = certify.Moved, &o.Run.Plan, o
+	f.Original = o
+	if f.Verdict == certify.There || f.Example != nil || !o.Objects() {
+		return
+	}
+	f.Verdict = certify.Moved
+	if o.Outcome == OriginalFails {
+		f.Example = &o.Run.Plan
 	}
 }
 
@@ -166,14 +159,4 @@ func measure(ctx context.Context, file *subject.Plan, v *subject.Version, proper
 		file.Plan = f.Plan
 	}
 	return property, nil
-}
-
-// runOriginal runs the plan that another was shrunk from; nil if it has none that can run.
-func runOriginal(small *subject.Plan, property string) *Original {
-	if o := small.Original(); o != nil {
-		if r, passes := shrunk.Passes(o.Scenario.Subject(), o.Plan, property); r != nil {
-			return &Original{File: o.Path, Passes: passes, Run: r}
-		}
-	}
-	return nil
 }

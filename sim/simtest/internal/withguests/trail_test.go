@@ -122,6 +122,26 @@ func TestALossIsShownAlthoughEitherOfTwoCrashesWouldDo(t *testing.T) {
 	}
 }
 
+func TestUntestedFaultsOfGuestsAreMarkedOrCounted(t *testing.T) {
+	const pauses = 24
+	plan := []faults.Entry{{At: sim.Time(350 * time.Millisecond), For: 10 * time.Millisecond, Fault: faults.Crash{Target: faults.On(sim.Server(1)), Model: sim.LoseAll}}}
+	for i := range sim.Time(pauses) {
+		plan = append(plan, faults.Entry{At: (i + 1) * sim.Time(2*time.Millisecond), For: time.Millisecond, Fault: faults.Pause{Target: faults.On(sim.Server(1))}})
+	}
+	cfg, build := config(), pair("well", "first")
+	failed := replay(t, cfg, build, plan...)
+	stopped := reduce.Options{Stop: func() bool { return true }}
+	f, err := triage.Analyze(replaying(cfg, build), failed.Plan, triage.Options{Property: failed.Findings[0].Property, Explain: true, Search: stopped})
+	if err != nil {
+		t.Fatal(err)
+	}
+	check(t, f.Why.Tested, "Not tested")
+	marked := slices.DeleteFunc(f.Why.Steps, func(s causes.Step) bool { return !s.Fault })
+	if len(marked) == 0 || f.Why.MoreFaults == 0 || len(marked)+f.Why.MoreFaults != len(plan) {
+		t.Errorf("got %d steps that are faults and %d more faults, want %d in all", len(marked), f.Why.MoreFaults, len(plan))
+	}
+}
+
 func TestFaultWithoutWhichTheRunFailsInAnotherWay(t *testing.T) {
 	long := "n1 has never restarted" + strings.Repeat(", not once", 20) + " in this run"
 	cfg, build := config(), pair("well", "first")

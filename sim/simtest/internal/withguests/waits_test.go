@@ -15,12 +15,14 @@ import (
 	"distsim/checker/story"
 	"distsim/faults"
 	"distsim/internal/evidence/evidencetest"
+	"distsim/internal/failure/analysis"
 	"distsim/internal/failure/shrunk"
 	"distsim/sim"
 	"distsim/sim/guest"
 	"distsim/sim/run"
 	"distsim/sim/run/causes"
 	"distsim/sim/run/reduce"
+	"distsim/sim/run/triage"
 )
 
 var (
@@ -225,14 +227,23 @@ func TestWaitsNameAServerThatListensOnlyOnLocalhost(t *testing.T) {
 	}
 }
 
-func TestShrinkingSaysThatAStallHasLostItsFaults(t *testing.T) {
-	s := stuckSystem(closer.Node(), broker.Node(""))
-	r := stuckRun(t, s, "operations-return", crashOf(1, sim.KeepAll))
-	small, err := reduce.Reduce(reduce.Subject{Run: s.Run}, r, "operations-return", reduce.Options{})
-	if err != nil {
-		t.Fatal(err)
+func TestShrinkingSaysWhetherAStallHasBecomeAnother(t *testing.T) {
+	notice := func(s *run.System, property string) string {
+		never := func() bool { return false }
+		o := analysis.Options{
+			Options: triage.Options{Property: property, Search: reduce.Options{Stop: never}}, Stop: never,
+			AroundSearch: func(search analysis.Search) (*triage.Failure, error) { return search(reduce.Options{Stop: never}) },
+		}
+		r, err := analysis.Run(reduce.Subject{Run: s.Run}, stuckRun(t, s, property, brokerIsKilled), o)
+		if err != nil || len(r.Plan.Faults) > 0 {
+			t.Fatalf("want a plan without faults; got %v, %v", r, err)
+		}
+		return shrunk.Another(r.Search, "a.yaml", "b.yaml").String()
 	}
-	check(t, shrunk.Another(small, "a.yaml", "b.yaml"), "stalls without any fault", "original: a.yaml", "shrunk:   b.yaml")
+	if text := notice(stuckSystem(closer.Node(), broker.Node("")), "operations-return"); text != "" {
+		t.Errorf("the same deadlock needs no fault, but got %q", text)
+	}
+	check(t, notice(stuckSystem(nil, broker.Node(""), consumer.Node("waiter")), "audit"), "has another stall", "original: a.yaml", "shrunk:   b.yaml")
 }
 
 func TestDeadlockShowsTheHolderFirst(t *testing.T) {
