@@ -17,7 +17,8 @@ func TestOnlyAnOriginalThatPassesOrIsKnownLeavesAFix(t *testing.T) {
 		t.Fatal(err)
 	}
 	with := func(property string, verdict checker.Verdict, outside error) *run.Result {
-		r := &run.Result{Findings: make([]run.Finding, 1), OutsideModel: outside}
+		r := &run.Result{OutsideModel: outside}
+		r.Findings = make([]run.Finding, 1)
 		r.Findings[0].Property, r.Findings[0].Verdict = property, verdict
 		return r
 	}
