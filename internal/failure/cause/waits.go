@@ -43,9 +43,11 @@ func clientNames(r *run.Result) (names []string) {
 }
 
 // StallsOtherwise reports whether two runs with guests both stall a property, but with other causes or roots of their chains
-// of waits. It repeats a run that lacks its records.
+// of waits. A finding that names its anomaly does not count, since shrinking keeps that. It repeats a run that lacks its records.
 func StallsOtherwise(s reduce.Subject, first, second *run.Result, property string) bool {
-	stalls := func(f run.Finding) bool { return f.Property == property && f.Verdict == checker.Stalled }
+	stalls := func(f run.Finding) bool {
+		return f.Property == property && f.Verdict == checker.Stalled && f.Evidence.Anomaly == ""
+	}
 	var names []Names
 	for _, r := range []*run.Result{first, second} {
 		if !r.Guests.Any() || !slices.ContainsFunc(r.Findings, stalls) {

@@ -43,7 +43,7 @@ func FailedCalls(t *sim.Trace, servers []sim.NodeID, about func(text string) boo
 		all = append(all, call)
 		if w := nextWrite(t, net, began, failed, end); w != nil {
 			text := fmt.Sprintf("%v writes %s to %q", server, phrase.Count(int(w.K), "byte", "bytes"), t.NameOf(&w.Core))
-			all = append(all, Remark{w.Seq, text, "it has received no data since its failed call at " + phrase.Seconds(began.At)})
+			all = append(all, Remark{w.Seq, text, "it has received no data since the failed call began"})
 		}
 	}
 	return all

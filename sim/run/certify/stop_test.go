@@ -32,7 +32,7 @@ func costly(violations map[uint64]sim.Violation, runs *int) reduce.Subject {
 }
 
 func TestCheckStopsWhenItsEvidenceSuffices(t *testing.T) {
-	const all = 1 + 36 // the plan, and the perturbed ones
+	const all = 1 + 36 + 20 // the plan, the perturbed ones, and further seeds
 	for budget, want := range map[int]certify.Verdict{1000: certify.Fixed, all: certify.Fixed, all - 1: certify.Moved} {
 		runs, reported := 0, 0
 		c, err := certify.Check(costly(nil, &runs), threeOfFive(), "kept", certify.Options{
@@ -44,7 +44,7 @@ func TestCheckStopsWhenItsEvidenceSuffices(t *testing.T) {
 				}
 			},
 		})
-		if err != nil || c.Verdict != want || runs != min(budget, all) || c.After.Of != runs-1 || reported != runs {
+		if err != nil || c.Verdict != want || runs != min(budget, all) || c.After.Of != 36 || reported != runs {
 			t.Errorf("with time for %d runs: got %+v after %d, with %d reports; want %s; %v", budget, c, runs, reported, want, err)
 		}
 	}
@@ -66,7 +66,7 @@ func TestCheckComparesCauses(t *testing.T) {
 		{"the plan, with another cause", 1, stale, certify.Moved, 1, []string{"kept: stale read"}},
 		{"a perturbed plan, as before", 5, lost, certify.Moved, 5, nil},
 		{"a perturbed plan, with another cause", 5, stale, certify.Moved, 5, []string{"kept: stale read"}},
-		{"a perturbed plan, in another property", 5, slow, certify.Fixed, 37, []string{"prompt: late reply"}},
+		{"a perturbed plan, in another property", 5, slow, certify.Fixed, 57, []string{"prompt: late reply"}},
 	} {
 		runs := 0
 		got, err := certify.Check(costly(map[uint64]sim.Violation{c.seed: c.violation}, &runs), threeOfFive(), "kept", certify.Options{})

@@ -41,6 +41,40 @@ func (b *builder) addGuestRows() {
 	b.rows = b.withRestartsJoined()
 }
 
+// withoutRepeats tells each request and each answer of guests once. The steps are in order.
+func (b *builder) withoutRepeats(steps []story.Step) (once []story.Step) {
+	for i, s := range steps {
+		r := b.trace.At(s.Record)
+		repeats := func(earlier story.Step) bool {
+			if r.Kind == sim.KindReturn {
+				return earlier.Text == s.Text && earlier.Note == s.Note
+			}
+			isRequest := earlier.Record == r.Cause && b.trace.At(r.Cause).Kind == sim.KindDeliver && strings.Count(s.Note, "; ") <= 1
+			return isRequest || earlier.Note == s.Note && b.trace.At(earlier.Record).Node == r.Node
+		}
+		switch {
+		case r.Kind == sim.KindReturn && !b.isNamed(s) && slices.ContainsFunc(steps[:i], repeats):
+			continue
+		case r.Kind == sim.KindLog && strings.HasPrefix(s.Note, "on ") && slices.ContainsFunc(steps[:i], repeats):
+			s.Note = ""
+		}
+		once = append(once, s)
+	}
+	return once
+}
+
+// withoutOtherItems leaves out the hints of a stall that are about other keys or IDs than that of the violation.
+func (b *builder) withoutOtherItems(waits []story.Wait) []story.Wait {
+	return slices.DeleteFunc(slices.Clone(waits), func(w story.Wait) bool {
+		return w.Hint && b.finding.Evidence.Anomaly != "" && !b.mentionsItem(w.Text) && b.namesOtherItem(w.Text)
+	})
+}
+
+// isNamed reports whether a step begins or ends an operation that the verdict names.
+func (b *builder) isNamed(s story.Step) bool {
+	return slices.ContainsFunc(b.finding.Ops, func(op history.Op) bool { return op.Invoked == s.Record || op.Returned == s.Record })
+}
+
 // withRestartsJoined are the rows with one for the restarts that read alike, at one time.
 func (b *builder) withRestartsJoined() (rows []row) {
 	places := map[string]int{} // the place of a restart, by its words without its node
@@ -114,14 +148,17 @@ func namesItem(text, item string) bool {
 // isAboutOtherItem reports whether a step of guests names another key or ID of the history, but not that of the violation.
 func (b *builder) isAboutOtherItem(s story.Step) bool {
 	text := s.Text + " " + s.Note
-	named := slices.ContainsFunc(b.finding.Ops, func(op history.Op) bool { return op.Invoked == s.Record || op.Returned == s.Record })
 	isFault := slices.ContainsFunc(b.trace.Struck, func(f sim.Struck) bool { return f.Fault == s.Record || f.Send == s.Record })
-	if !b.sockets || named || isFault || b.mentionsItem(text) {
+	if !b.sockets || b.isNamed(s) || isFault || b.mentionsItem(text) {
 		return false
 	}
 	if ops := b.finding.Ops; len(ops) > 0 && ops[0].Invoked < s.Record && s.Record < ops[0].Returned {
 		text = s.Text // the reply to a read may list other items, and show that it lacks this one
 	}
+	return b.namesOtherItem(text)
+}
+
+func (b *builder) namesOtherItem(text string) bool {
 	return slices.ContainsFunc(b.otherItems(), func(item string) bool { return namesItem(text, item) })
 }
 
@@ -129,8 +166,11 @@ func (b *builder) isAboutOtherItem(s story.Step) bool {
 // before a race. What the first of two holders does next may be the defect, so its calls and log lines stay.
 func (b *builder) isBystander(s story.Step) bool {
 	named, ends := b.finding.Ops, b.trace.At(s.Record).Kind == sim.KindReturn
-	if !b.sockets || slices.ContainsFunc(named, func(op history.Op) bool { return op.Invoked == s.Record || op.Returned == s.Record }) {
+	if !b.sockets || b.isNamed(s) {
 		return false
+	}
+	if len(named) == 0 && s.AtNS == b.end().AtNS && b.trace.At(s.Record).Kind == sim.KindSend && strings.HasPrefix(s.Note, "it arrives at ") {
+		return true // it is sent at the instant of an invariant's violation
 	}
 	if s.AtNS > b.end().AtNS {
 		return ends || b.finding.Property != "one-holder"

@@ -31,3 +31,19 @@ func TestRowsAboutOtherItems(t *testing.T) {
 		}
 	}
 }
+
+func TestHintsAboutOtherItems(t *testing.T) {
+	calls := []history.Op{{Asked: `atomic("c1.3")`}, {Asked: `atomic("c1.20")`}}
+	waits := []story.Wait{
+		{Text: "n1 waits for the lock of c1.20"},
+		{Text: "n1 logged its last line: c1.20 is committed", Hint: true},
+		{Text: "n1 logged its last error: c1.3 has failed", Hint: true},
+	}
+	for anomaly, want := range map[string]int{"": 3, "missing compensation": 2} {
+		b := &builder{sockets: true, finding: &run.Finding{}, result: &run.Result{Operations: calls}}
+		b.finding.Subject, b.finding.Evidence.Anomaly = "c1.3", anomaly
+		if got := b.withoutOtherItems(waits); len(got) != want || got[len(got)-1].Text != waits[2].Text {
+			t.Errorf("with the anomaly %q: got %v, want %d waits", anomaly, got, want)
+		}
+	}
+}

@@ -244,8 +244,8 @@ func TestStartsNamesTheServerThatOthersWaitFor(t *testing.T) {
 	check(t, try(t, cfg, 1, backends([]string{"needs n2"}, []string{"sleep 50s"})).Report(), "n1 cannot start", "n2 is up, but has no port open")
 }
 
-func TestWarningIfNoOperationFollowsARestart(t *testing.T) {
-	for boot, want := range map[time.Duration]string{time.Millisecond: "!with a restart", 3 * time.Second: "in 3 of 3 runs with a restart"} {
+func TestCoverageCountsOperationsAfterARestart(t *testing.T) {
+	for boot, want := range map[time.Duration]int{time.Millisecond: 1, 3 * time.Second: 0} {
 		build := backends([]string{"sleep " + boot.String()})
 		plan := try(t, simtest.Config{}, 1, build).Plan
 		plan.Faults = powerLoss(sim.LoseAll)
@@ -254,11 +254,9 @@ func TestWarningIfNoOperationFollowsARestart(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		var all run.Coverage
-		for range 3 {
-			all.Add(o.Result.Coverage)
+		if c := o.Result.Coverage; c.Restarted != 1 || c.Recovered != want {
+			t.Errorf("with a boot of %v: got %d restarted and %d recovered, want 1 and %d", boot, c.Restarted, c.Recovered, want)
 		}
-		check(t, strings.Join(all.Lines(), "\n"), want)
 	}
 }
 

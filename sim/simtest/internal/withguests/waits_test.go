@@ -228,22 +228,29 @@ func TestWaitsNameAServerThatListensOnlyOnLocalhost(t *testing.T) {
 }
 
 func TestShrinkingSaysWhetherAStallHasBecomeAnother(t *testing.T) {
-	notice := func(s *run.System, property string) string {
-		never := func() bool { return false }
-		o := analysis.Options{
-			Options: triage.Options{Property: property, Search: reduce.Options{Stop: never}}, Stop: never,
-			AroundSearch: func(search analysis.Search) (*triage.Failure, error) { return search(reduce.Options{Stop: never}) },
-		}
-		r, err := analysis.Run(reduce.Subject{Run: s.Run}, stuckRun(t, s, property, brokerIsKilled), o)
-		if err != nil || len(r.Plan.Faults) > 0 {
-			t.Fatalf("want a plan without faults; got %v, %v", r, err)
-		}
-		return shrunk.Another(r.Search, "a.yaml", "b.yaml").String()
+	never := func() bool { return false }
+	search := reduce.Options{Stop: never}
+	o := analysis.Options{
+		Options: triage.Options{Property: "audit", Search: search}, Stop: never,
+		AroundSearch: func(run analysis.Search) (*triage.Failure, error) { return run(search) },
 	}
-	if text := notice(stuckSystem(closer.Node(), broker.Node("")), "operations-return"); text != "" {
-		t.Errorf("the same deadlock needs no fault, but got %q", text)
+	system := func(worker string) *run.System { return stuckSystem(nil, broker.Node(""), consumer.Node(worker)) }
+	second := brokerIsKilled
+	second.At += sim.Time(1100 * time.Millisecond)
+	for first, want := range map[string]bool{"waiter": false, "quitter": true} {
+		// The search runs the waiter, so it ends at another stall only if the first run had the other worker.
+		failed := stuckRun(t, system(first), "audit", brokerIsKilled, second)
+		r, err := analysis.Run(reduce.Subject{Run: system("waiter").Run}, failed, o)
+		if err != nil || len(r.Plan.Faults) > 1 {
+			t.Fatalf("%s: want a plan with fewer faults; got %v, %v", first, r, err)
+		}
+		text := shrunk.Another(r.Search, "a.yaml", "b.yaml").String()
+		if want {
+			check(t, text, "has another stall", "original: a.yaml", "shrunk:   b.yaml")
+		} else if text != "" {
+			t.Errorf("the stall is the same, but got %q", text)
+		}
 	}
-	check(t, notice(stuckSystem(nil, broker.Node(""), consumer.Node("waiter")), "audit"), "has another stall", "original: a.yaml", "shrunk:   b.yaml")
 }
 
 func TestDeadlockShowsTheHolderFirst(t *testing.T) {
