@@ -1,15 +1,16 @@
 package cli
 
 import (
-	"context"
 	"errors"
 	"fmt"
+	"os"
 	"path/filepath"
 	"strconv"
 
 	"github.com/spf13/cobra"
 
 	"distsim/cmd/simctl/exercise"
+	"distsim/cmd/simctl/internal/lab"
 	"distsim/scenarios"
 )
 
@@ -62,16 +63,19 @@ func (a *app) listExercises(asJSON bool) error {
 func (a *app) newExercise() *cobra.Command {
 	var root string
 	cmd := &cobra.Command{
-		Use:   "new NAME [DIR]",
+		Use:   "new NAME|FOLDER [DIR]",
 		Short: "Create the module of an exercise",
 		Long: `Write a module with the task (README.md), the skeleton and its test into a new or empty
 directory, by default named after the exercise. Nothing is overwritten.
+
+FOLDER is an exercise of your own: a task (README.md), a skeleton (*.go) and a test
+(*_test.go). Its subfolders are not copied, so one of them can hold your solution.
 
 The module refers to the sources of distsim. They are looked for in --root, in the current
 module or its dependencies, and where this simctl was built.`,
 		Args: nameAndMore("an exercise", 2),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			e, err := exercise.Find(args[0])
+			e, err := findExercise(args[0])
 			if err != nil {
 				return err
 			}
@@ -83,11 +87,11 @@ module or its dependencies, and where this simctl was built.`,
 			if err != nil {
 				return err
 			}
-			if err := e.Write(cmd.Context(), exercise.Checkout{Dir: from.Dir, Go: from.Go}, dir); err != nil {
+			if err := e.Write(cmd.Context(), from, dir); err != nil {
 				return err
 			}
 			a.out.printf("%s: the task is in %s\nrun its test: go test -C %s\n",
-				e.Name, printable(filepath.Join(dir, "README.md")), printable(dir))
+				printable(e.Name), printable(filepath.Join(dir, "README.md")), printable(dir))
 			return nil
 		},
 	}
@@ -146,42 +150,16 @@ func (a *app) hint(e exercise.Exercise, asked []string) error {
 	return nil
 }
 
-func (a *app) checkExercise() *cobra.Command {
-	var seeds int
-	cmd := &cobra.Command{
-		Use:   "check [DIR]",
-		Short: "Run the tests of an exercise with many seeds",
-		Long: `Run the tests in the current directory or in DIR with many more seeds than go test uses,
-and show the first failing seed. From then on, go test runs that seed first.
-
-Exit status: 0 all seeds pass, 1 a seed fails, 2 the code does not compile.`,
-		Args: maximumArgs(1),
-		RunE: func(cmd *cobra.Command, args []string) error {
-			if seeds < 1 {
-				return fmt.Errorf("--seeds %d: want a positive number", seeds)
-			}
-			dir := "."
-			if len(args) > 0 {
-				dir = args[0]
-			}
-			return a.checkSolution(cmd.Context(), dir, seeds)
-		},
+// findExercise returns the built-in exercise of a name, or else a teacher's folder.
+func findExercise(name string) (*lab.Exercise, error) {
+	e, err := exercise.Find(name)
+	if err == nil {
+		return e.Handout()
 	}
-	cmd.Flags().IntVar(&seeds, "seeds", 5000, "how many seeds to run")
-	return cmd
-}
-
-func (a *app) checkSolution(ctx context.Context, dir string, seeds int) error {
-	ok, err := exercise.Check(ctx, dir, seeds, a.out)
-	switch {
-	case err != nil:
-		return err
-	case !ok:
-		a.out.printf("not solved yet: the seed above fails; go test will now run it first\n")
-		return exitStatus(1)
+	if info, statErr := os.Stat(name); statErr == nil && info.IsDir() {
+		return lab.Load(name)
 	}
-	a.out.printf("solved: no violations in %s\n", scenarios.Plural(uint64(seeds), "seed"))
-	return nil
+	return nil, err
 }
 
 // nameAndMore wants the name of what, and up to most arguments in all.

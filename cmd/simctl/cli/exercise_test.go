@@ -93,6 +93,9 @@ func TestExerciseRefuses(t *testing.T) {
 		{"exercise check", ". has no tests; name a directory created by"},
 		{"exercise check nowhere", "nowhere has no tests"},
 		{"exercise check --seeds 0", "want a positive number"},
+		{"exercise check --timeout 0", "want a positive duration"},
+		{"exercise check --json --csv", "choose one"},
+		{"exercise check --exercise ehco", `there is no exercise "ehco"`},
 	} {
 		t.Run(tt.args, func(t *testing.T) { refuses(t, on(t, strings.Fields(tt.args)...), tt.want) })
 	}

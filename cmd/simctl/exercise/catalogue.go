@@ -8,7 +8,7 @@ import (
 	"distsim/scenarios"
 )
 
-//go:embed testdata/work.md testdata/*/*.md testdata/*/*.go
+//go:embed testdata/harness_test.go testdata/*/*.md testdata/*/*.go
 var files embed.FS
 
 // Exercise is a task for a student.

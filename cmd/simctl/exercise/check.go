@@ -1,44 +1,60 @@
 package exercise
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
 	"io"
-	"io/fs"
-	"os"
-	"os/exec"
-	"path/filepath"
-	"strings"
 
-	"distsim/internal/child"
+	"distsim/cmd/simctl/internal/lab"
+	find "distsim/cmd/simctl/internal/sources"
 )
 
 // ErrBuild says that there was nothing to run.
 var ErrBuild = errors.New("the code does not compile; see the errors above")
 
-// Check runs the tests of a student's module over so many seeds, from the first on, and reports whether they
-// pass. What go test prints goes to out.
+// Check runs the exercise's tests on the code of a student's module, over so many seeds from the first on, and reports
+// whether it is solved. A module that belongs to none of these exercises is checked with its own tests. The failure and
+// the verdict go to out.
 func Check(ctx context.Context, dir string, seeds int, out io.Writer) (ok bool, err error) {
-	tests, err := fs.Glob(os.DirFS(filepath.Clean(dir)), "*_test.go")
-	if err != nil || len(tests) == 0 {
-		return false, fmt.Errorf("%s has no tests; name a directory created by 'simctl exercise new'", dir)
+	handout, err := HandoutOf(dir)
+	if handout == nil && err == nil {
+		handout, err = lab.OwnTests(dir)
 	}
-	env := []string{fmt.Sprintf("SIM_SEEDS=%d", seeds), "SIM_SEED=", "SIM_PLAN=", "SIM_TIME=", "SIM_CPU_TIME="}
-	cmd := child.GoCommand(ctx, dir, env, "test", "-count=1", "-timeout=0", ".")
-	var text bytes.Buffer
-	cmd.Stdout = io.MultiWriter(out, &text)
-	cmd.Stderr = cmd.Stdout
-	err = cmd.Run()
-	var failed *exec.ExitError
-	switch {
-	case err == nil:
-		return true, nil
-	case !errors.As(err, &failed):
+	if err != nil {
 		return false, err
-	case strings.Contains(text.String(), "[build failed]") || strings.Contains(text.String(), "[setup failed]"):
-		return false, ErrBuild
 	}
-	return false, nil
+	distsim, err := find.Distsim(ctx, dir)
+	if err != nil {
+		return false, err
+	}
+	grader := lab.Grader{Distsim: distsim, Seeds: seeds, Timeout: lab.DefaultTimeout, Shrink: true}
+	result, err := grader.Grade(ctx, handout, dir)
+	if err != nil {
+		return false, err
+	}
+	fmt.Fprint(out, result.Explain())
+	return result.Verdict == lab.Solved, ErrorOf(result)
+}
+
+// HandoutOf is the exercise that the go.mod in a folder names, or nil. It is not part of the API.
+func HandoutOf(dir string) (*lab.Exercise, error) {
+	module := lab.ModuleOf(dir)
+	for _, e := range All() {
+		if e.module() == module {
+			return e.Handout()
+		}
+	}
+	return nil, nil
+}
+
+// ErrorOf says why a submission could not run, or is nil. It is not part of the API.
+func ErrorOf(r lab.Result) error {
+	switch r.Verdict {
+	case lab.NotCompiled:
+		return ErrBuild
+	case lab.NotChecked:
+		return fmt.Errorf("cannot check %s: %s", r.Submission, r.Reason)
+	}
+	return nil
 }

@@ -5,14 +5,15 @@
 //
 // An exercise is a folder of testdata, named as in the catalogue:
 //
-//	README.md, *.go   what a student gets; work.md beside the folders is added to each README
+//	README.md, *.go   what a student gets; harness_test.go beside the folders is added to each
 //	hints.md          the hints, from a nudge to nearly the solution, divided by lines of ---
 //	solution/         files that take the place of the skeleton's
+//	right/NAME.patch  another right solution: how it differs, and a diff of the solution
 //	wrong/NAME.patch  a typical mistake: what is wrong, what the failing test says, and a diff of the solution
 //
 // The tests of this package run all of them: the skeleton and each mistake must fail with a cause that a
-// student understands, and the solution must pass.
+// student understands, and the right solutions must pass.
 //
 // Contents: catalogue.go the exercises · hints.go their hints · write.go a student's module · check.go its
-// tests, over many seeds.
+// verdict.
 package exercise

@@ -12,6 +12,9 @@ import (
 	"testing"
 
 	"github.com/bluekeyes/go-gitdiff/gitdiff"
+
+	"distsim/cmd/simctl/internal/lab"
+	"distsim/cmd/simctl/internal/lab/watch"
 )
 
 // variant is one way to solve an exercise, or not to.
@@ -21,16 +24,28 @@ type variant struct {
 	says  string            // what the failing test must say; "" if it must pass
 }
 
-// variants are the skeleton, the solution and the mistakes of an exercise.
+// variants are the skeleton, the right solutions and the mistakes of an exercise.
 func variants(t *testing.T, e Exercise) []variant {
 	t.Helper()
 	root := filepath.Join("testdata", e.Name)
-	skeleton := sources(t, root, nil)
+	handout, err := e.Handout()
+	if err != nil {
+		t.Fatal(err)
+	}
+	skeleton := map[string]string{}
+	for name, text := range handout.Files {
+		if strings.HasSuffix(name, ".go") {
+			skeleton[name] = string(text)
+		}
+	}
 	solution := sources(t, filepath.Join(root, "solution"), skeleton)
 	all := []variant{{name: "skeleton", files: skeleton, says: " violated"}, {name: "solution", files: solution}}
-	mistakes, _ := filepath.Glob(filepath.Join(root, "wrong", "*.patch"))
-	for _, file := range mistakes {
-		all = append(all, mistake(t, file, solution))
+	patches, _ := filepath.Glob(filepath.Join(root, "*", "*.patch"))
+	for _, file := range patches {
+		all = append(all, patched(t, file, solution))
+	}
+	for i := range all {
+		all[i].name = e.Name + "-" + all[i].name
 	}
 	return all
 }
@@ -61,16 +76,16 @@ func read(t *testing.T, file string) string {
 	return string(text)
 }
 
-var head = regexp.MustCompile(`^Wrong: .+\nSays: (.+)\n\n`)
+var head = regexp.MustCompile(`^(?:Right: .+|Wrong: .+\nSays: (.+))\n\n`)
 
-// mistake applies a patch to the solution.
-func mistake(t *testing.T, file string, solution map[string]string) variant {
+// patched applies a patch to the solution.
+func patched(t *testing.T, file string, solution map[string]string) variant {
 	t.Helper()
 	text := read(t, file)
 	says := head.FindStringSubmatch(text)
 	diffs, _, err := gitdiff.Parse(strings.NewReader(text))
 	if err != nil || says == nil || len(diffs) != 1 {
-		t.Fatalf("%s: want a line with Wrong:, one with Says:, and a diff of one file (%v)", file, err)
+		t.Fatalf("%s: want a line with Right:, or lines with Wrong: and Says:, and then a diff of one file (%v)", file, err)
 	}
 	v := variant{name: strings.TrimSuffix(filepath.Base(file), ".patch"), files: map[string]string{}, says: says[1]}
 	for name, source := range solution {
@@ -100,14 +115,16 @@ func overlayOf(t *testing.T, all []variant) string {
 		}
 		replace[filepath.Join(here, "built", pkg, name)] = file
 	}
-	test := regexp.MustCompile(`func (Test\w+)\(`).FindStringSubmatch(all[0].files["exercise_test.go"])
+	testName := regexp.MustCompile(`func (Test\w+)\(`)
 	var imports, calls strings.Builder
 	for i, v := range all {
 		for name, text := range v.files {
 			add(fmt.Sprintf("v%d", i), strings.Replace(name, "_test.go", ".go", 1), text)
 		}
 		fmt.Fprintf(&imports, "\tv%d \"distsim/cmd/simctl/exercise/built/v%d\"\n", i, i)
-		fmt.Fprintf(&calls, "\tt.Run(%q, v%d.%s)\n", v.name, i, test[1])
+		for _, test := range testName.FindAllStringSubmatch(v.files["exercise_test.go"], -1) {
+			fmt.Fprintf(&calls, "\tt.Run(%q, v%d.%s)\n", v.name+"."+test[1], i, test[1])
+		}
 	}
 	add("", "built_test.go", fmt.Sprintf("package built\n\nimport (\n\t\"testing\"\n\n%s)\n\nfunc Test(t *testing.T) {\n%s}\n", &imports, &calls))
 	overlay, err := json.Marshal(map[string]any{"Replace": replace})
@@ -121,29 +138,36 @@ func overlayOf(t *testing.T, all []variant) string {
 }
 
 // build compiles all variants into one test binary.
-func build(t *testing.T, e Exercise, all []variant) string {
+func build(t *testing.T, all []variant) string {
 	t.Helper()
-	binary := filepath.Join(t.TempDir(), e.Name+".test.exe")
+	binary := filepath.Join(t.TempDir(), "variants.test.exe")
 	cmd := exec.Command("go", "test", "-c", "-vet=off", "-ldflags=-w", "-overlay", overlayOf(t, all), "-o", binary, "./built")
 	if out, err := cmd.CombinedOutput(); err != nil {
-		t.Fatalf("%s does not compile: %v\n%s", e.Name, err, out)
+		t.Fatalf("the variants do not compile: %v\n%s", err, out)
 	}
 	return binary
 }
 
-// try runs one variant as go test does, over its own seeds or others.
-func (v variant) try(t *testing.T, binary, seeds string) {
+// try runs the tests of one variant, and reads their output as exercise check does.
+func (v variant) try(t *testing.T, binary string, seeds int) {
 	t.Helper()
-	cmd := exec.Command(binary, "-test.run", "^Test$/^"+v.name+"$")
+	cmd := exec.Command(binary, "-test.run", "^Test$/^"+v.name+`\.`)
 	cmd.Dir = t.TempDir()
-	cmd.Env = append(os.Environ(), "SIM_SHRINK=0", "SIM_SEEDS="+seeds, "SIM_SEED=", "SIM_PLAN=", "SIM_TIME=")
+	cmd.Env = append(os.Environ(), "SIM_SHRINK=0", fmt.Sprint("SIM_SEEDS=", seeds), "SIM_SEED=", "SIM_PLAN=", "SIM_TIME=", "GOGC=400")
 	out, err := cmd.CombinedOutput()
+	var output lab.Output
+	fmt.Fprintf(&output, "%s\n%s\n", out, watch.Finished)
+	result := output.Result(err == nil, seeds)
 	switch {
-	case v.says == "" && err != nil:
-		t.Errorf("the solution fails: %v\n%s", err, out)
-	case v.says != "" && err == nil:
-		t.Errorf("%s passes:\n%s", v.name, out)
-	case !strings.Contains(string(out), v.says):
-		t.Errorf("%s fails, but does not say %q:\n%s", v.name, v.says, out)
+	case v.says == "" && result.Verdict != lab.Solved:
+		t.Errorf("a right solution is not solved: %s\n%s", result.Reason, out)
+	case v.says == "":
+	case result.Verdict != lab.NotSolved || result.Plan == "":
+		t.Errorf("the verdict is %q, and the plan %q:\n%s", result.Verdict, result.Plan, out)
+	case !strings.Contains(result.Details, v.says):
+		t.Errorf("it fails, but does not say %q:\n%s", v.says, result.Details)
+	case strings.Contains(result.Details, "Config."):
+		t.Errorf("it advises a student to change the test:\n%s", result.Details)
 	}
+	t.Logf("%s after %d seeds and %v of CPU time: %s", result.Verdict, result.Seeds, cmd.ProcessState.UserTime(), result.Reason)
 }

@@ -20,21 +20,70 @@ func config() simtest.Config {
 	return cfg
 }
 
-func TestBroadcast(t *testing.T) {
-	simtest.Run(t, config(), func(t *testing.T, w *sim.World) {
-		for range 5 {
-			w.AddServer(func() sim.Node { return &server{} })
-		}
-		w.AddClient(sim.Go(client))
-		w.AddClient(sim.Go(client))
-		w.AddClient(sim.Go(func(p *sim.Proc) { p.Sleep(2 * time.Second) })) // a second of faults, and one without
+// Without faults, every text is acknowledged and reaches all servers.
+func TestWithoutFaults(t *testing.T) {
+	runFewSeeds(t, oneTextConfig(time.Second), func(w *sim.World) {
+		addAllServers(w)
+		addOneTextClient(w, serverOfSeed(w), time.Second)
 	})
+}
+
+func TestBroadcast(t *testing.T) { runAllSeeds(t, config(), buildCluster) }
+
+// One server is cut off for ten seconds.
+func TestLongPartition(t *testing.T) {
+	cfg := oneTextConfig(30 * time.Second)
+	cfg.Seeds = 5
+	runFewSeeds(t, cfg, func(w *sim.World) {
+		addAllServers(w)
+		alone := serverOfSeed(w)
+		others := serversExcept(w, alone)
+		addOneTextClient(w, others[0], 30*time.Second)
+		w.At(0, func(w *sim.World) { stagePartition(w, 10*time.Second, []sim.NodeID{alone}, others) })
+	})
+}
+
+func TestMessagesStayUnchanged(t *testing.T) { runWithFrozenMessages(t, config(), buildCluster) }
+
+func addAllServers(w *sim.World) {
+	for range 5 {
+		w.AddServer(func() sim.Node { return &server{} })
+	}
+}
+
+func buildCluster(w *sim.World) {
+	addAllServers(w)
+	w.AddClient(sim.Go(client))
+	w.AddClient(sim.Go(client))
+	addIdleClient(w, 2*time.Second) // a second of faults, and one without
+}
+
+func oneTextConfig(wait time.Duration) simtest.Config {
+	cfg := situationConfig(wait + time.Second)
+	cfg.Check = allKnow
+	return cfg
+}
+
+// addOneTextClient adds a client that sends a random text, which must be acknowledged, and then waits.
+func addOneTextClient(w *sim.World, to sim.NodeID, wait time.Duration) {
+	w.AddClient(sim.Go(func(p *sim.Proc) {
+		id := p.NextOp()
+		add := Add{Text: fmt.Sprintf("text %d", p.Intn("text", 1_000_000))}
+		added := p.Invoke(id, add)
+		answer, ok := sim.Call[Added](p, to, add, 50*time.Millisecond)
+		if !ok {
+			reportViolation(w, "acknowledged", "%v did not reply to an Add with an Added within 50 ms", to)
+			return
+		}
+		added.OK(answer)
+		p.Sleep(wait)
+	}))
 }
 
 // client sends five texts to random servers.
 func client(p *sim.Proc) {
 	for n := 1; n <= 5; n++ {
-		add := Add{fmt.Sprintf("text %d of %v", n, p.ID())}
+		add := Add{Text: fmt.Sprintf("text %d of %v", n, p.ID())}
 		to := sim.Server(1 + p.Intn("server", 5))
 		added := p.Invoke(p.NextOp(), add)
 		if answer, ok := sim.Call[Added](p, to, add, 50*time.Millisecond); ok {

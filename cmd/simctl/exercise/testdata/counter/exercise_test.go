@@ -20,15 +20,52 @@ func config() simtest.Config {
 	return cfg
 }
 
-func TestCounter(t *testing.T) {
-	simtest.Run(t, config(), func(t *testing.T, w *sim.World) {
-		for range 3 {
-			w.AddServer(func() sim.Node { return &server{} })
-		}
-		w.AddClient(sim.Go(client))
-		w.AddClient(sim.Go(client))
-		w.AddClient(sim.Go(func(p *sim.Proc) { p.Sleep(2 * time.Second) })) // a second of faults, and one without
+// Each server counts while it is cut off from the others for five seconds.
+func TestServersCountAlone(t *testing.T) {
+	cfg := situationConfig(16 * time.Second)
+	cfg.Check = allAgree
+	runFewSeeds(t, cfg, func(w *sim.World) {
+		addAllServers(w)
+		addCountingClient(w)
+		addIdleClient(w, 15*time.Second)
+		w.At(0, func(w *sim.World) {
+			ids := w.Servers()
+			stagePartition(w, 5*time.Second, ids[:1], ids[1:2], ids[2:])
+		})
 	})
+}
+
+func TestCounter(t *testing.T) { runAllSeeds(t, config(), buildCluster) }
+
+func TestMessagesStayUnchanged(t *testing.T) { runWithFrozenMessages(t, config(), buildCluster) }
+
+func addAllServers(w *sim.World) {
+	for range 3 {
+		w.AddServer(func() sim.Node { return &server{} })
+	}
+}
+
+func buildCluster(w *sim.World) {
+	addAllServers(w)
+	w.AddClient(sim.Go(client))
+	w.AddClient(sim.Go(client))
+	addIdleClient(w, 2*time.Second) // a second of faults, and one without
+}
+
+// addCountingClient adds a client that sends a few increments, which must all be acknowledged.
+func addCountingClient(w *sim.World) {
+	w.AddClient(sim.Go(func(p *sim.Proc) {
+		for range 1 + p.Intn("increments", 6) {
+			to := sim.Server(1 + p.Intn("server", 3))
+			added := p.Invoke(p.NextOp(), Add{})
+			answer, ok := sim.Call[Added](p, to, Add{}, 50*time.Millisecond)
+			if !ok {
+				reportViolation(w, "acknowledged", "%v did not reply to an Add with an Added within 50 ms; it must not wait for other servers", to)
+				return
+			}
+			added.OK(answer)
+		}
+	}))
 }
 
 // client adds one, ten times.

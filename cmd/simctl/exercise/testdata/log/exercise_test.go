@@ -21,16 +21,65 @@ func config() simtest.Config {
 	return cfg
 }
 
-func TestLog(t *testing.T) {
-	simtest.Run(t, config(), func(t *testing.T, w *sim.World) {
-		for range 3 {
-			w.AddServer(func() sim.Node { return &server{} })
-		}
-		w.AddClient(sim.Go(client))
-		w.AddClient(sim.Go(client))
-		w.AddClient(sim.Go(func(p *sim.Proc) { p.Sleep(6 * time.Second) })) // two seconds of faults, and four without
-		w.AddInvariant(sameLog())
+// A text is appended without faults. Then the leader crashes and stays down, and another text is appended.
+func TestLeaderLost(t *testing.T) {
+	cfg := situationConfig(10 * time.Second)
+	cfg.Check = allKept
+	runFewSeeds(t, cfg, func(w *sim.World) {
+		addAllServers(w)
+		w.AddClient(sim.Go(func(p *sim.Proc) {
+			lost := appendInTime(w, p, "without faults")
+			if lost == 0 {
+				return
+			}
+			for _, id := range w.Servers() {
+				if s, up := w.Node(id).(*server); up && s.role == leader {
+					lost = id
+				}
+			}
+			w.After(0, func(w *sim.World) { stageCrash(w, lost) })
+			p.Sleep(time.Millisecond)
+			appendInTime(w, p, fmt.Sprintf("while only %v is down", lost))
+			p.Sleep(2 * time.Second)
+		}))
 	})
+}
+
+func TestLog(t *testing.T) { runAllSeeds(t, config(), buildCluster) }
+
+func TestMessagesStayUnchanged(t *testing.T) { runWithFrozenMessages(t, config(), buildCluster) }
+
+func addAllServers(w *sim.World) {
+	for range 3 {
+		w.AddServer(func() sim.Node { return &server{} })
+	}
+	w.AddInvariant(sameLog())
+}
+
+func buildCluster(w *sim.World) {
+	addAllServers(w)
+	w.AddClient(sim.Go(client))
+	w.AddClient(sim.Go(client))
+	addIdleClient(w, 6*time.Second) // two seconds of faults, and four without
+}
+
+// appendInTime sends a random text to the servers in turn, and returns the one that acknowledges it. After three seconds
+// it reports a violation, and returns 0.
+func appendInTime(w *sim.World, p *sim.Proc, situation string) sim.NodeID {
+	id := p.NextOp()
+	request := Append{Text: fmt.Sprintf("text %d", p.Intn("text", 1_000_000))}
+	op := p.Invoke(id, request)
+	deadline := p.Elapsed() + 3*time.Second
+	for n := 0; p.Elapsed() < deadline; n++ {
+		to := sim.Server(1 + n%3)
+		if answer, ok := sim.Call[Appended](p, to, request, 200*time.Millisecond); ok && answer.OK {
+			op.OK(answer)
+			return to
+		}
+		p.Sleep(50 * time.Millisecond)
+	}
+	reportViolation(w, "progress", "no server acknowledged %q within three seconds %s", request.Text, situation)
+	return 0
 }
 
 // client appends ten texts. It tries the servers in turn until one acknowledges. After a timeout the
@@ -38,9 +87,9 @@ func TestLog(t *testing.T) {
 func client(p *sim.Proc) {
 	for n := 1; n <= 10; n++ {
 		text := fmt.Sprintf("text %d of %v", n, p.ID())
-		op := p.Invoke(p.NextOp(), Append{text})
+		op := p.Invoke(p.NextOp(), Append{Text: text})
 		for to := 0; ; to++ {
-			answer, ok := sim.Call[Appended](p, sim.Server(1+to%3), Append{text}, 200*time.Millisecond)
+			answer, ok := sim.Call[Appended](p, sim.Server(1+to%3), Append{Text: text}, 200*time.Millisecond)
 			if !ok {
 				op.Unknown("no response")
 				break
@@ -83,7 +132,13 @@ func allKept(w *sim.World) error {
 	for _, op := range w.History() {
 		text := op.Input.(Append).Text
 		for _, id := range w.Servers() {
-			s := w.Node(id).(*server)
+			s, up := w.Node(id).(*server)
+			if !up && !w.Halted(id) { // the test keeps it down
+				continue
+			}
+			if !up {
+				return fmt.Errorf("%v has stopped itself", id)
+			}
 			has := slices.ContainsFunc(s.log[:min(s.committed, len(s.log))], func(e Entry) bool { return e.Text == text })
 			if op.Outcome == history.OK && !has {
 				w.Report(sim.Violation{Property: "kept", Nodes: []sim.NodeID{id},

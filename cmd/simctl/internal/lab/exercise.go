@@ -1,0 +1,118 @@
+package lab
+
+import (
+	_ "embed"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"distsim/sim/input/limited"
+)
+
+// maxFile bounds each file that is read from an exercise or a submission.
+const maxFile = 1 << 20
+
+const taskFile = "README.md"
+
+//go:embed work.md
+var instructions string
+
+// Exercise is what a student gets.
+type Exercise struct {
+	Name     string
+	Module   string            // the path of a student's module
+	Files    map[string][]byte // the task, the skeleton and the tests, by name
+	HasHints bool              // simctl exercise hint knows it
+}
+
+// IsHandedOut reports whether students get an entry of an exercise's folder.
+func IsHandedOut(entry fs.DirEntry) bool {
+	withheld := []string{"hints.md", "HINTS.md", "go.mod", "go.sum"}
+	return !entry.IsDir() && !strings.HasPrefix(entry.Name(), ".") && !slices.Contains(withheld, entry.Name())
+}
+
+var notInModulePath = regexp.MustCompile(`[^A-Za-z0-9_]+`)
+
+// Load reads a teacher's exercise, which must have a task, a skeleton and a test.
+func Load(dir string) (*Exercise, error) {
+	e, err := readExercise(dir)
+	if err != nil {
+		return nil, err
+	}
+	lacks := ""
+	switch {
+	case e.Files[taskFile] == nil:
+		lacks = taskFile
+	case !e.has(isCode):
+		lacks = "skeleton"
+	case !e.has(isTest):
+		lacks = "test"
+	default:
+		return e, nil
+	}
+	return nil, fmt.Errorf("%s has no %s; an exercise is a folder with a task (README.md), a skeleton (*.go) and a test (*_test.go)", dir, lacks)
+}
+
+// OwnTests treats a student's folder as its own exercise. It is for a student who lacks the teacher's folder.
+func OwnTests(dir string) (*Exercise, error) {
+	e, err := readExercise(dir)
+	if err != nil || !e.has(isTest) {
+		return nil, fmt.Errorf("%s has no tests; name a directory created by 'simctl exercise new'", dir)
+	}
+	for name := range e.Files {
+		if !isTest(name) {
+			delete(e.Files, name)
+		}
+	}
+	return e, nil
+}
+
+func readExercise(dir string) (*Exercise, error) {
+	absolute, err := filepath.Abs(dir)
+	if err != nil {
+		return nil, err
+	}
+	entries, err := os.ReadDir(dir)
+	if err != nil {
+		return nil, err
+	}
+	e := &Exercise{Name: filepath.Base(absolute), Files: map[string][]byte{}}
+	e.Module = "example.com/lab/" + notInModulePath.ReplaceAllString(e.Name, "_")
+	for _, entry := range entries {
+		if !IsHandedOut(entry) || !entry.Type().IsRegular() {
+			continue
+		}
+		if e.Files[entry.Name()], err = limited.ReadFile(filepath.Join(dir, entry.Name()), maxFile); err != nil {
+			return nil, err
+		}
+	}
+	return e, nil
+}
+
+func isTest(name string) bool { return strings.HasSuffix(name, "_test.go") }
+
+func isCode(name string) bool { return strings.HasSuffix(name, ".go") && !isTest(name) }
+
+func (e *Exercise) has(kind func(name string) bool) bool {
+	for name := range e.Files {
+		if kind(name) {
+			return true
+		}
+	}
+	return false
+}
+
+// task is the exercise's README with the instructions that all exercises share.
+func (e *Exercise) task() []byte {
+	text := slices.Clone(e.Files[taskFile])
+	for line := range strings.Lines(instructions) {
+		if e.HasHints || !strings.Contains(line, "exercise hint") {
+			text = append(text, strings.ReplaceAll(line, "NAME", e.Name)...)
+		}
+	}
+	return text
+}

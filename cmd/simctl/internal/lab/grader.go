@@ -1,0 +1,174 @@
+package lab
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"os"
+	"os/exec"
+	"path"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"distsim/cmd/simctl/internal/lab/watch"
+	"distsim/cmd/simctl/internal/sources"
+	"distsim/internal/child"
+)
+
+// DefaultTimeout is how long the tests of one submission may run.
+const DefaultTimeout = 5 * time.Minute
+
+// A Grader checks submissions, one at a time.
+type Grader struct {
+	Distsim sources.Module
+	Seeds   int
+	Timeout time.Duration // of real time, for the tests of one submission
+	Shrink  bool          // a failure is shrunk, which takes seconds
+
+	modules map[string]map[string][]byte // go.mod and go.sum, by the module of an exercise
+}
+
+// Grade checks the code in a folder with the tests of an exercise. A failing test saves its plan in that folder.
+// What is wrong with the submission is in the result; an error means that none can be checked.
+func (g *Grader) Grade(ctx context.Context, e *Exercise, dir string) (Result, error) {
+	r, err := g.grade(ctx, e, dir)
+	r.Submission, r.Exercise = dir, e.Name
+	r.ChangedTests = e.changedTests(dir)
+	if r.Plan != "" {
+		r.Plan = filepath.Join(dir, r.Plan)
+	}
+	return r, cmp.Or(ctx.Err(), err)
+}
+
+func (g *Grader) grade(ctx context.Context, e *Exercise, dir string) (Result, error) {
+	code, err := readCode(dir)
+	if err != nil {
+		return Result{Verdict: NotChecked, Reason: err.Error()}, nil
+	}
+	packages := parsePackages(code)
+	temp, err := child.TempDir()
+	if err != nil {
+		return Result{}, err
+	}
+	defer child.Remove(temp)
+	files, err := g.assemble(ctx, e, cmp.Or(ModuleOf(dir), e.Module), code, packages)
+	if err != nil {
+		return Result{}, err
+	}
+	for name := range files {
+		if err := child.MkdirAll(filepath.Join(temp, path.Dir(name))); err != nil {
+			return Result{}, err
+		}
+	}
+	if err := writeFiles(temp, files); err != nil {
+		return Result{}, err
+	}
+	binary := filepath.Join(temp, "submission.test.exe")
+	out, err := child.GoCommand(ctx, temp, []string{"GOWORK=off"}, "test", "-c", "-mod=readonly", "-vet=off", "-ldflags=-s -w", "-o", binary, ".").CombinedOutput()
+	if _, failed := errors.AsType[*exec.ExitError](err); failed {
+		return notCompiled(string(out)), nil
+	}
+	if err != nil {
+		return Result{}, err
+	}
+	for _, folder := range slices.Sorted(maps.Keys(packages)) {
+		if name := packages[folder].assigned(); name != "" {
+			return Result{Verdict: NotSolved, Reason: sharedMemory(name)}, nil
+		}
+	}
+	r := g.run(ctx, binary, dir)
+	r.Details = strings.ReplaceAll(r.Details, temp+string(filepath.Separator), "")
+	r.Reason = strings.ReplaceAll(r.Reason, temp+string(filepath.Separator), "")
+	return r, nil
+}
+
+// assemble returns the files of a module with the code of a submission, and everything else from the exercise.
+func (g *Grader) assemble(ctx context.Context, e *Exercise, module string, code map[string][]byte, packages map[string]*codePackage) (map[string][]byte, error) {
+	files, err := g.moduleFiles(ctx, e)
+	if err != nil {
+		return nil, err
+	}
+	files["go.mod"] = moduleLine.ReplaceAllLiteral(files["go.mod"], []byte("module "+module))
+	maps.Copy(files, code)
+	for name, text := range e.Files {
+		if !isCode(name) {
+			files[name] = text
+		}
+	}
+	files[watchFolder+"/watch.go"] = watchSource
+	for folder, p := range packages {
+		files[path.Join(folder, "zz_simctl.go")] = p.registration(module)
+	}
+	if top := packages["."]; top != nil {
+		files["zz_simctl_test.go"] = top.lastTest(module)
+	}
+	return files, nil
+}
+
+// moduleFiles returns go.mod and go.sum as students get them.
+func (g *Grader) moduleFiles(ctx context.Context, e *Exercise) (map[string][]byte, error) {
+	if files, known := g.modules[e.Module]; known {
+		return maps.Clone(files), nil
+	}
+	temp, err := child.TempDir()
+	if err != nil {
+		return nil, err
+	}
+	defer child.Remove(temp)
+	if err := e.Write(ctx, g.Distsim, temp); err != nil {
+		return nil, err
+	}
+	files := map[string][]byte{}
+	for _, name := range []string{"go.mod", "go.sum"} {
+		if files[name], err = os.ReadFile(filepath.Join(temp, name)); err != nil {
+			return nil, err
+		}
+	}
+	if g.modules == nil {
+		g.modules = map[string]map[string][]byte{}
+	}
+	g.modules[e.Module] = files
+	return maps.Clone(files), nil
+}
+
+var compilerError = regexp.MustCompile(`(?m)^[^#\s].*`)
+
+func notCompiled(out string) Result {
+	return Result{Verdict: NotCompiled, Reason: compilerError.FindString(out), Details: strings.TrimSpace(out)}
+}
+
+// run runs the compiled tests in the submission's folder.
+func (g *Grader) run(ctx context.Context, binary, dir string) Result {
+	limited, cancel := context.WithTimeout(ctx, g.Timeout)
+	defer cancel()
+	var out Output
+	cmd := child.Command(limited, dir, binary)
+	cmd.OwnTemp = true
+	cmd.Env = g.environment(cmd.Environ())
+	cmd.Stdout, cmd.Stderr = &out, &out
+	err := cmd.Run()
+	r := out.Result(err == nil, g.Seeds)
+	switch {
+	case err != nil && limited.Err() != nil:
+		r.Verdict = Hangs
+		r.Reason = fmt.Sprintf("the tests did not end within %v; look for a loop that never ends, or a timer that fires all the time", g.Timeout)
+	case cmd.ProcessState == nil:
+		return Result{Verdict: NotChecked, Reason: err.Error()}
+	}
+	return r
+}
+
+// environment replaces all settings of the simulator, so that neither the caller's shell nor a file of known failures changes a verdict.
+func (g *Grader) environment(inherited []string) []string {
+	env := slices.DeleteFunc(inherited, func(setting string) bool { return strings.HasPrefix(setting, "SIM_") })
+	env = append(env, fmt.Sprintf("SIM_SEEDS=%d", g.Seeds), "SIM_KNOWN=0", watch.Env+"=1", "GOGC=400")
+	if !g.Shrink {
+		env = append(env, "SIM_SHRINK=0")
+	}
+	return env
+}
