@@ -35,7 +35,7 @@ With several directories, --json or --csv, print one row for each submission. Su
 run with your rights, in no sandbox.
 
 Exit status: 0 all are solved, 1 one is not, 2 an error. Code that does not compile is an
-error, unless it gets a row.`,
+error, unless it gets a row. After Ctrl-C the rows are printed too, and the status is 130.`,
 		Example: `  simctl exercise check
   simctl exercise check --exercise election --csv class/* > grades.csv`,
 		Args: cobra.ArbitraryArgs,
@@ -124,20 +124,12 @@ func (a *app) gradeClass(ctx context.Context, o gradeOptions, dirs []string) err
 	}
 	grader := lab.Grader{Distsim: distsim, Seeds: o.seeds, Timeout: o.timeout}
 	report := lab.Report{Version: lab.ReportVersion}
-	solved := 0
-	for _, dir := range dirs {
-		result := lab.Result{Submission: dir, Verdict: lab.NotChecked, Reason: "it has no go.mod of a built-in exercise; name the exercise with --exercise"}
-		e, err := o.exerciseOf(dir)
-		if e != nil && err == nil {
-			result, err = grader.Grade(ctx, e, dir)
-		}
-		if err != nil {
-			return err
-		}
-		if result.Verdict == lab.Solved {
-			solved++
-		}
-		report.Submissions = append(report.Submissions, result)
+	a.signals.graceful.Store(true)
+	bar := a.progress("exercise check", "submission", uint64(len(dirs)))
+	report.Submissions, err = o.gradeEach(ctx, &grader, dirs, bar.update)
+	bar.stop()
+	if err != nil {
+		return err
 	}
 	switch {
 	case o.asJSON:
@@ -145,21 +137,48 @@ func (a *app) gradeClass(ctx context.Context, o gradeOptions, dirs []string) err
 	case o.asCSV:
 		a.out.printf("%s", report.CSV())
 	default:
-		a.printGrades(report.Submissions, solved)
+		a.printGrades(report)
 	}
-	if err != nil || solved == len(dirs) {
+	switch {
+	case err != nil:
 		return err
+	case ctx.Err() != nil:
+		return exitStatus(exitInterrupted)
+	case report.Solved() < len(dirs):
+		return exitStatus(1)
 	}
-	return exitStatus(1)
+	return nil
+}
+
+// gradeEach returns a result for each folder, also after an interrupt.
+func (o gradeOptions) gradeEach(ctx context.Context, grader *lab.Grader, dirs []string, progress func(done uint64)) (results []lab.Result, err error) {
+	for i, dir := range dirs {
+		result := lab.Result{Submission: dir, Verdict: lab.NotChecked, Reason: "it has no go.mod of a built-in exercise; name the exercise with --exercise"}
+		e, err := o.exerciseOf(dir)
+		if e != nil && err == nil && ctx.Err() == nil {
+			result, err = grader.Grade(ctx, e, dir)
+		}
+		switch {
+		case ctx.Err() != nil:
+			result = lab.Result{Submission: dir, Verdict: lab.NotChecked, Reason: "the check was interrupted"}
+		case err != nil:
+			return nil, err
+		default:
+			progress(uint64(i + 1))
+		}
+		results = append(results, result)
+	}
+	return results, nil
 }
 
 // printGrades prints the table, and then why each of the others is not solved.
-func (a *app) printGrades(results []lab.Result, solved int) {
+func (a *app) printGrades(report lab.Report) {
+	results := report.Submissions
 	t := a.sheet("submission", "exercise", "verdict", "seeds")
 	for _, r := range results {
 		t.row(printable(r.Submission), printable(r.Exercise), string(r.Verdict), strconv.Itoa(r.Seeds))
 	}
-	a.out.printf("%s\n%d of %d solved\n", t, solved, len(results))
+	a.out.printf("%s\n%d of %d solved\n", t, report.Solved(), len(results))
 	for _, r := range results {
 		if r.Reason != "" {
 			a.out.printf("\n%s: %s\n", printable(r.Submission), printable(r.Reason))

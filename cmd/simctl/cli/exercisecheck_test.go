@@ -68,6 +68,8 @@ func TestGradeClass(t *testing.T) {
 			in.write(s.folder+"/double.go", "package doubler\n"+s.code+"\n")
 		}
 	}
+	in.do(os.MkdirAll(filepath.Join(in.dir, "right/testdata/sim/TestDouble"), 0o777))
+	in.write("right/testdata/sim/TestDouble/seed-1.yaml", "a damaged plan, which must not change the verdict")
 	r := in.run(append(append(grade, "--csv"), folders...)...)
 	rows, err := csv.NewReader(strings.NewReader(r.stdout)).ReadAll()
 	if r.code != 1 || err != nil || len(rows) != 1+len(class) {
@@ -94,5 +96,11 @@ func TestGradeClass(t *testing.T) {
 	in.do(json.Unmarshal([]byte(r.stdout), &report))
 	if r.code != 1 || report.Version != 1 || len(report.Submissions) != 1 || report.Submissions[0].Verdict != "hangs" {
 		t.Errorf("an endless loop: exit %d\n%s%s", r.code, r.stdout, r.stderr)
+	}
+
+	u := startCommand(t, in.command(append(grade, "--csv", "absent", "right", "skips")...)) // returns after the first row
+	u.signal(os.Interrupt)
+	if r = u.wait(); r.code != 130 || !strings.Contains(r.stdout, "no such file") || strings.Count(r.stdout, "the check was interrupted") != 2 {
+		t.Errorf("after Ctrl-C: exit %d\n%s", r.code, r.stdout)
 	}
 }

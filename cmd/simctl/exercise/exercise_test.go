@@ -8,10 +8,10 @@ import (
 	"distsim/internal/testlevel"
 )
 
-// The seeds that exercise check runs by default, and fewer for the right solutions in the gate.
+// The seeds of the right solutions.
 const (
-	checkSeeds = 5000
 	gateSeeds  = 100
+	sweepSeeds = 10_000
 )
 
 // In each exercise the right solutions are solved. The skeleton and each mistake are not, and the test names the cause.
@@ -23,7 +23,7 @@ func TestVerdicts(t *testing.T) {
 	}
 	binary := build(t, all)
 	for _, v := range all {
-		seeds := checkSeeds
+		seeds := 0 // a mistake must show in go test
 		if v.says == "" {
 			seeds = gateSeeds
 		}
@@ -31,7 +31,7 @@ func TestVerdicts(t *testing.T) {
 	}
 }
 
-// The right solutions hold for all the seeds of exercise check.
+// The right solutions hold for twice the seeds of exercise check.
 func TestSweepExercises(t *testing.T) {
 	testlevel.FurtherOnly(t)
 	var right []variant
@@ -44,7 +44,7 @@ func TestSweepExercises(t *testing.T) {
 	}
 	binary := build(t, right)
 	for _, v := range right {
-		t.Run(v.name, func(t *testing.T) { v.try(t, binary, checkSeeds) })
+		t.Run(v.name, func(t *testing.T) { v.try(t, binary, sweepSeeds) })
 	}
 }
 

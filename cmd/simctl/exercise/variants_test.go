@@ -148,12 +148,15 @@ func build(t *testing.T, all []variant) string {
 	return binary
 }
 
-// try runs the tests of one variant, and reads their output as exercise check does.
+// try runs the tests of one variant, and reads their output as exercise check does. With 0 seeds it runs those of go test.
 func (v variant) try(t *testing.T, binary string, seeds int) {
 	t.Helper()
 	cmd := exec.Command(binary, "-test.run", "^Test$/^"+v.name+`\.`)
 	cmd.Dir = t.TempDir()
-	cmd.Env = append(os.Environ(), "SIM_SHRINK=0", fmt.Sprint("SIM_SEEDS=", seeds), "SIM_SEED=", "SIM_PLAN=", "SIM_TIME=", "GOGC=400")
+	cmd.Env = append(os.Environ(), "SIM_SHRINK=0", "SIM_SEEDS=", "SIM_SEED=", "SIM_PLAN=", "SIM_TIME=", "GOGC=400")
+	if seeds > 0 {
+		cmd.Env = append(cmd.Env, fmt.Sprint("SIM_SEEDS=", seeds))
+	}
 	out, err := cmd.CombinedOutput()
 	var output lab.Output
 	fmt.Fprintf(&output, "%s\n%s\n", out, watch.Finished)
@@ -162,9 +165,9 @@ func (v variant) try(t *testing.T, binary string, seeds int) {
 	case v.says == "" && result.Verdict != lab.Solved:
 		t.Errorf("a right solution is not solved: %s\n%s", result.Reason, out)
 	case v.says == "":
-	case result.Verdict != lab.NotSolved || result.Plan == "":
+	case result.Verdict != lab.NotSolved || result.Plan == "" && !strings.Contains(v.says, "non-determinism"): // such a run cannot be replayed
 		t.Errorf("the verdict is %q, and the plan %q:\n%s", result.Verdict, result.Plan, out)
-	case !strings.Contains(result.Details, v.says):
+	case !strings.Contains(strings.ToLower(strings.Join(strings.Fields(result.Details), " ")), strings.ToLower(v.says)):
 		t.Errorf("it fails, but does not say %q:\n%s", v.says, result.Details)
 	case strings.Contains(result.Details, "Config."):
 		t.Errorf("it advises a student to change the test:\n%s", result.Details)

@@ -103,3 +103,8 @@ func senderOfEvent(w *sim.World, node sim.NodeID) sim.NodeID {
 func reportViolation(w *sim.World, property, format string, args ...any) {
 	w.Report(sim.Violation{Property: property, Detail: fmt.Sprintf(format, args...)})
 }
+
+// reportSharedMemory fails a run in which a node knows what no message has told it.
+func reportSharedMemory(w *sim.World, format string, args ...any) {
+	reportViolation(w, "no-shared-memory", format+"; a node may learn only from messages", args...)
+}

@@ -1,9 +1,12 @@
 package lab
 
 import (
+	"bytes"
+	"cmp"
 	_ "embed"
 	"fmt"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -59,38 +62,38 @@ func Load(dir string) (*Exercise, error) {
 
 // OwnTests treats a student's folder as its own exercise. It is for a student who lacks the teacher's folder.
 func OwnTests(dir string) (*Exercise, error) {
-	e, err := readExercise(dir)
-	if err != nil || !e.has(isTest) {
+	e, _ := readExercise(dir) // the folder may hold large files that no test needs
+	if !e.has(isTest) {
 		return nil, fmt.Errorf("%s has no tests; name a directory created by 'simctl exercise new'", dir)
 	}
-	for name := range e.Files {
-		if !isTest(name) {
-			delete(e.Files, name)
-		}
-	}
+	e.Module = cmp.Or(ModuleOf(dir), e.Module)
+	code, _ := readCode(dir, e.Module) // Grade reports an error
+	maps.Copy(e.Files, code)
 	return e, nil
 }
 
+// readExercise returns the files that it could read, also with an error.
 func readExercise(dir string) (*Exercise, error) {
 	absolute, err := filepath.Abs(dir)
-	if err != nil {
-		return nil, err
-	}
-	entries, err := os.ReadDir(dir)
-	if err != nil {
-		return nil, err
-	}
 	e := &Exercise{Name: filepath.Base(absolute), Files: map[string][]byte{}}
-	e.Module = "example.com/lab/" + notInModulePath.ReplaceAllString(e.Name, "_")
+	entries, readErr := os.ReadDir(dir)
+	err = cmp.Or(err, readErr)
 	for _, entry := range entries {
-		if !IsHandedOut(entry) || !entry.Type().IsRegular() {
+		file := filepath.Join(dir, entry.Name())
+		if !IsHandedOut(entry) || !isFile(file) {
 			continue
 		}
-		if e.Files[entry.Name()], err = limited.ReadFile(filepath.Join(dir, entry.Name()), maxFile); err != nil {
-			return nil, err
+		text, readErr := limited.ReadFile(file, maxFile)
+		if readErr == nil {
+			e.Files[entry.Name()] = text
 		}
+		err = cmp.Or(err, readErr)
 	}
-	return e, nil
+	e.Module = "example.com/lab/" + notInModulePath.ReplaceAllString(e.Name, "_")
+	if own := ModuleOf(dir); slices.Contains(importsOf(e.Files), own) { // by an external test
+		e.Module = own
+	}
+	return e, err
 }
 
 func isTest(name string) bool { return strings.HasSuffix(name, "_test.go") }
@@ -108,7 +111,8 @@ func (e *Exercise) has(kind func(name string) bool) bool {
 
 // task is the exercise's README with the instructions that all exercises share.
 func (e *Exercise) task() []byte {
-	text := slices.Clone(e.Files[taskFile])
+	heading, _, _ := strings.Cut(instructions, "\n\n")
+	text, _, _ := bytes.Cut(slices.Clone(e.Files[taskFile]), []byte(heading+"\n\n- `go test`")) // a teacher may begin with a student's module
 	for line := range strings.Lines(instructions) {
 		if e.HasHints || !strings.Contains(line, "exercise hint") {
 			text = append(text, strings.ReplaceAll(line, "NAME", e.Name)...)

@@ -33,41 +33,50 @@ type Grader struct {
 	modules map[string]map[string][]byte // go.mod and go.sum, by the module of an exercise
 }
 
-// Grade checks the code in a folder with the tests of an exercise. A failing test saves its plan in that folder.
-// What is wrong with the submission is in the result; an error means that none can be checked.
+// Grade checks the code in a folder with the tests of an exercise. The tests read nothing else from that folder, and
+// the plan of a failure is saved there. What is wrong with the submission is in the result; an error means that none can be checked.
 func (g *Grader) Grade(ctx context.Context, e *Exercise, dir string) (Result, error) {
 	r, err := g.grade(ctx, e, dir)
 	r.Submission, r.Exercise = dir, e.Name
 	r.ChangedTests = e.changedTests(dir)
-	if r.Plan != "" {
-		r.Plan = filepath.Join(dir, r.Plan)
-	}
 	return r, cmp.Or(ctx.Err(), err)
 }
 
 func (g *Grader) grade(ctx context.Context, e *Exercise, dir string) (Result, error) {
-	code, err := readCode(dir)
+	module := cmp.Or(ModuleOf(dir), e.Module)
+	code, err := readCode(dir, module)
 	if err != nil {
 		return Result{Verdict: NotChecked, Reason: err.Error()}, nil
 	}
 	packages := parsePackages(code)
+	files, err := g.assemble(ctx, e, module, code, packages)
+	if err != nil {
+		return Result{}, err
+	}
 	temp, err := child.TempDir()
 	if err != nil {
 		return Result{}, err
 	}
 	defer child.Remove(temp)
-	files, err := g.assemble(ctx, e, cmp.Or(ModuleOf(dir), e.Module), code, packages)
-	if err != nil {
-		return Result{}, err
-	}
-	for name := range files {
-		if err := child.MkdirAll(filepath.Join(temp, path.Dir(name))); err != nil {
-			return Result{}, err
-		}
-	}
 	if err := writeFiles(temp, files); err != nil {
 		return Result{}, err
 	}
+	r, err := g.buildAndRun(ctx, temp, packages)
+	r.Details = strings.ReplaceAll(r.Details, temp+string(filepath.Separator), "")
+	r.Reason = strings.ReplaceAll(r.Reason, temp+string(filepath.Separator), "")
+	if r.Plan == "" {
+		return r, err
+	}
+	r.Plan = filepath.Join(dir, r.Plan)
+	if err := keepFailure(temp, dir); err != nil {
+		r.Plan = ""
+		r.Reason += fmt.Sprintf("; cannot save the plan: %v", err)
+	}
+	return r, nil
+}
+
+// buildAndRun returns the verdict on a temporary module.
+func (g *Grader) buildAndRun(ctx context.Context, temp string, packages map[string]*codePackage) (Result, error) {
 	binary := filepath.Join(temp, "submission.test.exe")
 	out, err := child.GoCommand(ctx, temp, []string{"GOWORK=off"}, "test", "-c", "-mod=readonly", "-vet=off", "-ldflags=-s -w", "-o", binary, ".").CombinedOutput()
 	if _, failed := errors.AsType[*exec.ExitError](err); failed {
@@ -81,10 +90,7 @@ func (g *Grader) grade(ctx context.Context, e *Exercise, dir string) (Result, er
 			return Result{Verdict: NotSolved, Reason: sharedMemory(name)}, nil
 		}
 	}
-	r := g.run(ctx, binary, dir)
-	r.Details = strings.ReplaceAll(r.Details, temp+string(filepath.Separator), "")
-	r.Reason = strings.ReplaceAll(r.Reason, temp+string(filepath.Separator), "")
-	return r, nil
+	return g.run(ctx, binary, temp), nil
 }
 
 // assemble returns the files of a module with the code of a submission, and everything else from the exercise.
@@ -142,7 +148,7 @@ func notCompiled(out string) Result {
 	return Result{Verdict: NotCompiled, Reason: compilerError.FindString(out), Details: strings.TrimSpace(out)}
 }
 
-// run runs the compiled tests in the submission's folder.
+// run runs the compiled tests in a folder.
 func (g *Grader) run(ctx context.Context, binary, dir string) Result {
 	limited, cancel := context.WithTimeout(ctx, g.Timeout)
 	defer cancel()

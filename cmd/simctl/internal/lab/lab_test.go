@@ -2,8 +2,12 @@ package lab
 
 import (
 	"fmt"
+	"maps"
+	"os"
+	"slices"
 	"strings"
 	"testing"
+	"testing/fstest"
 
 	"distsim/cmd/simctl/internal/lab/watch"
 	"distsim/internal/advice"
@@ -60,5 +64,69 @@ func TestCSVStaysText(t *testing.T) {
 	want := `"./007","'@a","not solved",0,"'=1;""2""","","",1` + "\n"
 	if got := report.CSV(); !strings.HasSuffix(got, want) {
 		t.Errorf("got %s, want the row %s", got, want)
+	}
+}
+
+func TestTheReasonHasTheCause(t *testing.T) {
+	const outline = "\n            ✗ 2   0.050s  ask returned \"a\", but the server never\n                          answered\n            The plan has no faults."
+	for output, want := range map[string]string{
+		`Ask returned "a" (answered)` + outline:                     `ask returned "a", but the server never answered (answered)`,
+		`Ask returned "a", but the… (answered)` + outline:           `ask returned "a", but the server never answered (answered)`,
+		"Stale read (linearizable)" + outline:                       "Stale read (linearizable)",
+		"deterministic violated, seed 2\n          non-determinism": "deterministic violated, seed 2: non-determinism",
+	} {
+		var o Output
+		fmt.Fprintf(&o, "--- FAIL: TestA\n    a_test.go:3: %s\n", output)
+		if got := o.Result(false, 50).Reason; got != want {
+			t.Errorf("the reason is %q, want %q", got, want)
+		}
+	}
+}
+
+func TestARefusedAllocationIsOutOfMemory(t *testing.T) {
+	var o Output
+	fmt.Fprintln(&o, "fatal error: runtime: out of memory")
+	if got := o.Result(false, 50).Verdict; got != OutOfMemory {
+		t.Errorf("the verdict is %q, want %q", got, OutOfMemory)
+	}
+}
+
+func TestOnlyImportedCodeIsRead(t *testing.T) {
+	dir := t.TempDir()
+	err := os.CopyFS(dir, fstest.MapFS{
+		"a.go":          {Data: []byte(`package a; import ("m/used"; "m/absent"; "m/../up")`)},
+		"a_test.go":     {Data: []byte("package a")},
+		"._a.go":        {Data: []byte("an editor's file")},
+		"used/b.go":     {Data: []byte(`package used; import "m/used/too"`)},
+		"used/too/c.go": {Data: []byte("package too")},
+		"backup/a.go":   {Data: []byte("package a")},
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	code, err := readCode(dir, "m")
+	if got, want := slices.Sorted(maps.Keys(code)), []string{"a.go", "used/b.go", "used/too/c.go"}; err != nil || !slices.Equal(got, want) {
+		t.Errorf("got %q and %v, want %q", got, err, want)
+	}
+}
+
+// A teacher may begin with a student's module, and write an external test.
+func TestExerciseFromAModule(t *testing.T) {
+	dir := t.TempDir()
+	err := os.CopyFS(dir, fstest.MapFS{
+		"go.mod":    {Data: []byte("module school/queue\n")},
+		"README.md": {Data: []byte("# Queue\n" + instructions)},
+		"a.go":      {Data: []byte("package queue")},
+		"a_test.go": {Data: []byte(`package queue_test; import "school/queue"`)},
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	e, err := Load(dir)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if task := string(e.task()); e.Module != "school/queue" || strings.Count(task, "## How to work") != 1 {
+		t.Errorf("the module is %s, and the task:\n%s", e.Module, task)
 	}
 }

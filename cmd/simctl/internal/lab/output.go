@@ -26,6 +26,8 @@ var (
 	crashLine   = regexp.MustCompile(`^(panic|fatal error): .+`)
 	planLine    = regexp.MustCompile(`^\s*replay: .*SIM_PLAN='?([^' ]+)`)
 
+	refusedMemory = regexp.MustCompile(`^fatal error: .*(out of memory|cannot allocate memory)`)
+
 	// authorsAdvice is a clause about the settings of a test, which a student must not change.
 	authorsAdvice = regexp.MustCompile(`(^\s*|; )[^;]*\b(Config|cfg)\.[A-Z][^;]*$`)
 )
@@ -63,7 +65,7 @@ func (o *Output) read(line string) {
 	switch {
 	case o.inSummary:
 		o.readSummary(line)
-	case line == watch.OutOfMemory:
+	case line == watch.OutOfMemory || refusedMemory.MatchString(line):
 		o.outOfMemory = true
 	case line == watch.Finished:
 		o.finished = true
@@ -118,12 +120,14 @@ func (o *Output) Result(passed bool, seeds int) Result {
 	case o.changed != "":
 		r.Reason = sharedMemory(o.changed)
 	case !passed:
-		r.Reason = cmp.Or(o.message, "the test ended without a verdict")
 		r.Plan = o.plan
 		r.Details = strings.TrimSpace(strings.Join(o.lines, "\n"))
-		if strings.HasPrefix(r.Reason, "hang violated") {
+		r.Reason = cmp.Or(completed(o.message, r.Details), "the test ended without a verdict")
+		if strings.HasPrefix(r.Reason, "hang violated") || strings.HasSuffix(r.Reason, "(hang)") {
 			r.Verdict = Hangs
 		}
+	case o.finished && o.passedSeeds == 0:
+		r.Reason = "no seed ran: the tests were skipped, or none of them calls simtest.Run"
 	case !o.finished || o.passedSeeds < seeds:
 		r.Reason = fmt.Sprintf("the tests ended after %d of %d seeds", o.passedSeeds, seeds)
 	case o.lacksWitness:
@@ -132,4 +136,30 @@ func (o *Output) Result(passed bool, seeds int) Result {
 		r.Verdict = Solved
 	}
 	return r
+}
+
+var (
+	headline    = regexp.MustCompile(`^(.+?)…? (\([\w-]+\))$`)
+	fatalStep   = regexp.MustCompile(`✗ +\d+ +[\d.]+s +(.*(?:\n {20,}\S.*)*)`) // of an outline, with the lines that it wraps to
+	lastMessage = regexp.MustCompile(` \(\w+ receives from .*`)
+	bareHead    = regexp.MustCompile(` violated( at \S+)?, seed \d+$`)
+)
+
+// completed is the first message of a failure with the cause, which a headline may have cut off or left to the next line.
+func completed(message, details string) string {
+	if bareHead.MatchString(message) {
+		_, rest, _ := strings.Cut(details, message+"\n")
+		next, _, _ := strings.Cut(rest, "\n")
+		return strings.TrimSuffix(message+": "+strings.TrimSpace(next), ": ")
+	}
+	parts := headline.FindStringSubmatch(message)
+	if parts == nil {
+		return message
+	}
+	step := strings.Join(strings.Fields(submatch(fatalStep, details)), " ")
+	step = lastMessage.ReplaceAllString(step, "")
+	if !strings.Contains(strings.ToLower(step), strings.ToLower(parts[1])) {
+		return message
+	}
+	return step + " " + parts[2]
 }

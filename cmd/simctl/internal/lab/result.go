@@ -18,7 +18,7 @@ const (
 	NotCompiled Verdict = "does not compile"
 	Hangs       Verdict = "hangs"
 	OutOfMemory Verdict = "out of memory"
-	NotChecked  Verdict = "not checked" // the folder has no code, or its exercise is unknown
+	NotChecked  Verdict = "not checked" // the folder has no code, its exercise is unknown, or the check was interrupted
 )
 
 // Result is the row of one submission.
@@ -37,6 +37,16 @@ type Result struct {
 type Report struct {
 	Version     int      `json:"version"`
 	Submissions []Result `json:"submissions"`
+}
+
+// Solved counts the submissions that are solved.
+func (r Report) Solved() (count int) {
+	for _, s := range r.Submissions {
+		if s.Verdict == Solved {
+			count++
+		}
+	}
+	return count
 }
 
 // ReportVersion is the version of a Report's JSON and CSV.

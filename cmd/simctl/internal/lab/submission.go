@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"errors"
 	"go/build"
+	"go/parser"
+	"go/token"
 	"io/fs"
 	"maps"
 	"os"
@@ -27,40 +29,93 @@ func ModuleOf(dir string) string {
 	return ""
 }
 
-// readCode reads the Go files of a submission and its packages, by their paths with slashes. It leaves out tests.
-func readCode(dir string) (map[string][]byte, error) {
+// readCode reads the Go files of a submission, and of its packages that they import, by their paths with slashes.
+// It leaves out tests.
+func readCode(dir, module string) (map[string][]byte, error) {
 	code := map[string][]byte{}
-	err := fs.WalkDir(os.DirFS(dir), ".", func(name string, entry fs.DirEntry, err error) error {
-		file := filepath.Join(dir, name)
-		switch {
-		case err != nil || name == ".":
-			return err
-		case entry.IsDir() && (isIgnoredFolder(entry.Name()) || ModuleOf(file) != ""):
-			return fs.SkipDir
-		case entry.IsDir() || !isCode(name):
-			return nil
-		}
-		text, err := limited.ReadFile(file, maxFile)
+	folders := []string{"."}
+	for i := 0; i < len(folders); i++ {
+		files, err := readPackage(dir, folders[i])
 		if err != nil {
-			return err
+			return nil, err
 		}
-		if built, err := build.Default.MatchFile(filepath.Dir(file), entry.Name()); built || err != nil { // the compiler explains an error
-			code[name] = text
+		maps.Copy(code, files)
+		for _, imported := range importsOf(files) {
+			folder, isOwn := strings.CutPrefix(imported, module+"/")
+			if isOwn && fs.ValidPath(folder) && isFolder(filepath.Join(dir, folder)) && !slices.Contains(folders, folder) {
+				folders = append(folders, folder)
+			}
 		}
-		return nil
-	})
-	if err != nil {
-		return nil, err
 	}
-	isAtTop := func(name string) bool { return path.Dir(name) == "." }
-	if !slices.ContainsFunc(slices.Collect(maps.Keys(code)), isAtTop) {
+	if len(code) == 0 {
 		return nil, errors.New("the folder has no Go files, except for tests")
 	}
 	return code, nil
 }
 
-func isIgnoredFolder(name string) bool {
-	return name == "testdata" || name == "vendor" || strings.HasPrefix(name, ".") || strings.HasPrefix(name, "_")
+// readPackage reads the files that go build would compile in a folder of a submission.
+func readPackage(dir, folder string) (map[string][]byte, error) {
+	dir = filepath.Join(dir, folder)
+	entries, err := os.ReadDir(dir)
+	if err != nil {
+		return nil, err
+	}
+	files := map[string][]byte{}
+	for _, entry := range entries {
+		name := entry.Name()
+		if !isCode(name) || !isFile(filepath.Join(dir, name)) {
+			continue
+		}
+		if built, err := build.Default.MatchFile(dir, name); !built && err == nil { // the compiler explains an error
+			continue
+		}
+		if files[path.Join(folder, name)], err = limited.ReadFile(filepath.Join(dir, name), maxFile); err != nil {
+			return nil, err
+		}
+	}
+	return files, nil
+}
+
+// importsOf lists the packages that Go files import. It leaves syntax errors to the compiler.
+func importsOf(files map[string][]byte) (imports []string) {
+	for _, name := range slices.Sorted(maps.Keys(files)) {
+		file, err := parser.ParseFile(token.NewFileSet(), name, files[name], parser.ImportsOnly)
+		if err != nil {
+			continue
+		}
+		for _, spec := range file.Imports {
+			imports = append(imports, strings.Trim(spec.Path.Value, "\"`"))
+		}
+	}
+	return imports
+}
+
+func isFolder(name string) bool {
+	info, err := os.Stat(name)
+	return err == nil && info.IsDir()
+}
+
+func isFile(name string) bool {
+	info, err := os.Stat(name)
+	return err == nil && info.Mode().IsRegular()
+}
+
+// keepFailure copies the plans and reports that the tests have written to the folder of the submission.
+func keepFailure(temp, dir string) error {
+	written := os.DirFS(temp)
+	return fs.WalkDir(written, "testdata", func(name string, entry fs.DirEntry, err error) error {
+		if err != nil {
+			return err
+		}
+		if entry.IsDir() {
+			return os.MkdirAll(filepath.Join(dir, name), 0o777)
+		}
+		text, err := fs.ReadFile(written, name)
+		if err != nil {
+			return err
+		}
+		return os.WriteFile(filepath.Join(dir, name), text, 0o666)
+	})
 }
 
 // changedTests lists the exercise's tests that a submission has in another version.

@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"maps"
 	"os"
+	"path"
 	"path/filepath"
 
 	"distsim/cmd/simctl/internal/sources"
@@ -54,6 +55,11 @@ func fill(ctx context.Context, distsim sources.Module, dir string, files map[str
 
 func writeFiles(dir string, files map[string][]byte) error {
 	for name, text := range files {
+		if folder := path.Dir(name); folder != "." { // only a temporary module has folders
+			if err := child.MkdirAll(filepath.Join(dir, folder)); err != nil {
+				return err
+			}
+		}
 		if err := os.WriteFile(filepath.Join(dir, name), text, 0o666); err != nil {
 			return err
 		}

@@ -119,8 +119,11 @@ func sameLog() sim.Invariant {
 			if i == len(committed) {
 				committed = append(committed, entry)
 			}
-			if entry != committed[i] {
-				return fmt.Errorf("entry %d is %q on %v, but %q was committed", i+1, entry.Text, node, committed[i].Text)
+			switch first := committed[i]; { // an Entry may have further fields, which only one server uses
+			case entry.Text != first.Text:
+				return fmt.Errorf("entry %d is %q on %v, but %q was committed", i+1, entry.Text, node, first.Text)
+			case entry.Term != first.Term:
+				return fmt.Errorf("entry %d has term %d on %v, but one of term %d was committed", i+1, entry.Term, node, first.Term)
 			}
 		}
 		return nil
