@@ -13,7 +13,7 @@
 // Each mutant has one of these outcomes:
 //
 //	killed    the test fails, hangs or exhausts its memory
-//	named     the summary has a warning or a "not tested" line that the unmutated test lacks
+//	named     the summary has a warning or a "not tested" line that the unmutated test lacks; with -strict it survives
 //	survived  the test passes
 //	inactive  the mutant changes no step of the test, so it survives without a run
 //
@@ -40,6 +40,7 @@ type options struct {
 	only         string
 	state        string
 	cpuSeconds   int
+	strict       bool
 }
 
 func main() {
@@ -51,6 +52,7 @@ func main() {
 	flag.StringVar(&o.only, "only", "", "run only the mutants whose names match this `regexp`")
 	flag.StringVar(&o.state, "state", filepath.Join(cache, "distsim-mutants"), "the `folder` that keeps the outcomes so far")
 	flag.IntVar(&o.cpuSeconds, "cpu", 0, "the CPU `seconds` after which a mutant hangs (default: 10, plus five times those of the unmutated test)")
+	flag.BoolVar(&o.strict, "strict", false, "a mutant survives unless the test fails, as in the grading of an exercise")
 	flag.Usage = func() {
 		fmt.Fprintln(os.Stderr, "usage: go run ./.ci/mutants [FLAG...] FOLDER TEST FILE...")
 		flag.PrintDefaults()
@@ -102,6 +104,9 @@ func measure(o options, out io.Writer) (explained bool, err error) {
 	for i, m := range mutants {
 		if m.outcome, err = r.outcomeOf(m.id); err != nil {
 			return false, fmt.Errorf("%s: %w", m.name, err)
+		}
+		if o.strict && m.outcome.Kind == named {
+			m.outcome.Kind = survived
 		}
 		fmt.Fprintf(out, "%d/%d %s %s => %s\n", i+1, len(mutants), m.place, m.name, m.outcome)
 	}

@@ -60,6 +60,9 @@ func TestMutantsOfAnotherModule(t *testing.T) {
 	write(t, journals[0], strings.Replace(string(saved), "it hangs", "from the journal", 1))
 	check("killed: from the journal")
 
+	o.strict = true
+	check("delete 'renewals++' => survived: renewals")
+
 	o.test = "TestMisspelled"
 	if _, err := measure(o, new(strings.Builder)); err == nil || !strings.Contains(err.Error(), "must run and pass") {
 		t.Errorf("for a test that does not exist: got %v, want an error", err)

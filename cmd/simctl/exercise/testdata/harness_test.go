@@ -3,6 +3,7 @@ package NAME
 import (
 	"fmt"
 	"os"
+	"sync"
 	"testing"
 	"time"
 
@@ -69,15 +70,17 @@ func stageCrash(w *sim.World, id sim.NodeID) {
 	w.Crash(id, sim.LoseAll)
 }
 
-// stagePartition cuts the links between groups of nodes for some time.
-func stagePartition(w *sim.World, length time.Duration, groups ...[]sim.NodeID) {
+// stagePartition cuts the links between groups of nodes for some time, or until heal is called.
+func stagePartition(w *sim.World, length time.Duration, groups ...[]sim.NodeID) (heal func()) {
 	text := fmt.Sprintf("partition: %v", groups)
 	begin := w.FaultBegins(text)
-	heal := w.Disturb(sim.LinkRule{Groups: groups, Cut: true})
-	w.After(sim.Time(length), func(w *sim.World) {
-		heal()
+	undo := w.Disturb(sim.LinkRule{Groups: groups, Cut: true})
+	heal = sync.OnceFunc(func() {
+		undo()
 		w.FaultEnds(begin, text)
 	})
+	w.After(sim.Time(length), func(*sim.World) { heal() })
+	return heal
 }
 
 // serversExcept lists all servers but one.
