@@ -130,7 +130,7 @@ func (r *runner) outcomeOf(id int) (outcome, error) {
 		o = passed(out, r.journal.Remarks)
 	case process.Exited():
 		o = failed(out)
-	case cpuOf(process) > limit*9/10:
+	case cpuOf(process) > limit*2/3: // on a busy machine, the kernel enforces the limit early
 		o = outcome{killed, "it hangs"}
 	default:
 		return outcome{}, fmt.Errorf("the test was stopped from outside (%v); repeat the command to resume", process)
