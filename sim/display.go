@@ -54,6 +54,12 @@ func (d *Display) lease(kind display.Kind, lock string, holder NodeID, token uin
 	d.add(kind, lock, int64(holder), item)
 }
 
+// Countdown shows the time until this node's Env.Elapsed reads until, like a timer. It is for a deadline that
+// the node checks without a timer of its own.
+func (d *Display) Countdown(name string, until time.Duration) {
+	d.add(display.Timer, name, 0, display.Item{N: int64(until)})
+}
+
 // Value shows a value on the node, such as a key of its store.
 func (d *Display) Value(name string, value any) {
 	d.add(display.Value, name, 0, display.Item{Text: displayText(value)})

@@ -13,6 +13,7 @@ import (
 	"distsim/internal/guests/words"
 	"distsim/internal/lazyregexp"
 	"distsim/internal/planning/faultkind"
+	"distsim/internal/trace/calls"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
@@ -204,16 +205,7 @@ func (t *Teller) operation(op history.Op) moment {
 }
 
 // callOf is the call of an operation. It says that the duration of an acquire is a wait, which would else read as a lease.
-func callOf(op history.Op) string { return withWait(short(op.Call())) }
-
-func withWait(call string) string {
-	if i := strings.LastIndex(call, ","); i > 0 && strings.HasPrefix(call, "acquire(") && waitArgument.MatchString(call) {
-		return call[:i] + ", wait " + call[i+1:]
-	}
-	return call
-}
-
-var waitArgument = lazyregexp.New(`,[\d.]+[a-zµ][\w.]*\)$`)
+func callOf(op history.Op) string { return calls.NameWaits(short(op.Call())) }
 
 // unsettled is what an operation of unknown outcome got. Its note may name a response that decides nothing.
 func unsettled(op history.Op) string {

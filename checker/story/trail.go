@@ -11,6 +11,7 @@ import (
 	"distsim/internal/guests/follow"
 	"distsim/internal/guests/guesttrace"
 	"distsim/internal/guests/words"
+	"distsim/internal/trace/calls"
 	"distsim/sim"
 	"distsim/sim/history"
 )
@@ -152,7 +153,7 @@ func (t *Teller) ended(r *sim.Record) moment {
 	default:
 		result = "has an unknown outcome: " + words.Quote(why, longestError)
 	}
-	m := moment{seq: r.Seq, text: fmt.Sprintf("%v %s %s", r.Node, t.value(withWait(short(call))), result)}
+	m := moment{seq: r.Seq, text: fmt.Sprintf("%v %s %s", r.Node, t.value(calls.NameWaits(short(call))), result)}
 	if by := guesttrace.AnsweredBy(t.trace, r); by != 0 {
 		m.from, m.to, m.note = by, r.Node, "via "+by.String()
 	}

@@ -28,6 +28,7 @@ func TestRunsSayWhatTheyShow(t *testing.T) {
 		{"run split-brain --seed 2 --set keys=1000", `discarded acknowledged writes to 24 keys, such as k427 = "c4#33"`, ""},
 		{"run even-cluster", "Expected panic: raft: a leader overwrites a committed entry (-v prints the stack)\n", "goroutine"},
 		{"run even-cluster -v", "goroutine", "Expected panic"},
+		{"run lock-skew --set ppm=300000 --seed 1", "The clock of c1 runs slow", "clock of c3"},
 		{"run remedy.yaml", "split-brain, seed 1: PASS", ""},
 		{"run offset.yaml", "no effect: 1 clock_offset (no node read the wrong wall clock)\n", ""},
 		{"replay livelock --seed 1 --set nodes=2", "Reply{refused, no leader known}", "(0 steps"},

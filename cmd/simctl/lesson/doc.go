@@ -32,15 +32,19 @@
 // Code between fences is shown as it is.
 //
 // Contents: parse.go, markdown.go, facts.go, answers.go, text.go the file ·
-// session.go its runs · judge.go, truth.go, experiment.go grading ·
+// session.go its runs · judge.go, truth.go, fields.go, experiment.go grading ·
 // show.go, steps.go, stretch.go, measure.go, exhibit.go what is shown · play.go, pager.go a lesson in a terminal ·
 // state.go what the student has done · catalogue.go the lessons of this project.
 //
 // # Queries
 //
-//   - `holds`, `holds PROPERTY`, `holds everything`: yes or no
+//   - `holds`, `holds PROPERTY`, `holds everything`: yes or no; an error if the result is inconclusive
 //   - `leaders at 1s`, `leader at 1s`, `takeovers`: how many servers believe that they lead; which one does; how often one
-//     took over
+//     took over. A server leads while the field "role" of its View is leader, primary, master or coordinator. If no
+//     server ever does, and the run has an unknown role or none at all, these queries are errors
+//   - `field n1 term at 1s`: the value of any field that the player shows for a node; "none" if it is empty, and "down"
+//     if the server is
+//   - `count role=active at 1s`: how many running nodes have that value in that field
 //   - `answer c1#21`, `answered`, `answered c1 c2`: the result of an operation; how many operations completed
 //   - `figure NAME`: a measurement of the scenario
 //   - `often over 20 seeds`: whether the property is violated never, sometimes or always

@@ -16,7 +16,7 @@ var subjects = map[string][]string{
 	"split-brain": {
 		"c1 invoke.*red; n1 deliver c1; c1 return.*ok via n1",
 		"fault.*partition; n3 .*role=primary; c1 return.*put.x,.red.*ok via n1; c2 return.*put.x,.blue.*ok via n3; heal; n3 .*lost=1",
-		"fault; heal; n3 deliver n1 .*Heartbeat",
+		"fault; heal; ^0\\.650 n3 timer; n3 deliver n1 .*Heartbeat",
 		"fault; n5 .*role=leader; c2 return.*ok via n5; heal; n1 .*role=follower; c1 return.*via n5",
 	},
 	"quorum": {

@@ -2,6 +2,7 @@ package lesson
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -14,6 +15,7 @@ import (
 	"distsim/scenarios"
 	"distsim/sim"
 	"distsim/sim/history"
+	"distsim/sim/role"
 )
 
 // truths are the ways to ask a run. Each gets the rest of the line.
@@ -22,6 +24,8 @@ var truths = map[string]func(t *told, rest string) (string, error){
 	"leaders":   (*told).leaders,
 	"leader":    (*told).leader,
 	"takeovers": (*told).takeovers,
+	"field":     (*told).field,
+	"count":     (*told).count,
 	"answer":    (*told).answer,
 	"answered":  (*told).answered,
 	"figure":    (*told).figure,
@@ -40,6 +44,7 @@ type told struct {
 	session *Session
 	changes string // that made it of the first run
 	about   string // the property
+	branch  *whatif.Branch
 	run     *scenarios.Run
 	beliefs []story.Belief
 }
@@ -61,7 +66,7 @@ func (s *Session) ask(question string) (says string, asked *whatif.Path, err err
 		asked = new(e.Path)
 	}
 	x := run.Result
-	says, err = f(&told{s, changes, e.about, run, story.New(x.Trace, x.Servers, x.Clients).Beliefs()}, strings.TrimSpace(rest))
+	says, err = f(&told{s, changes, e.about, e.Branch, run, story.New(x.Trace, x.Servers, x.Clients).Beliefs()}, strings.TrimSpace(rest))
 	return says, asked, err
 }
 
@@ -71,19 +76,30 @@ func (t *told) holds(property string) (string, error) {
 		property = t.about
 	}
 	if property == "" || property == "everything" {
-		return yes(t.run.Report.Verdict == "holds"), nil
+		violated := slices.ContainsFunc(t.run.Report.Properties, scenarios.PropertyReport.IsViolated)
+		return decided("the run", t.run.Report.Verdict == "holds", violated)
 	}
 	for _, p := range t.run.Report.Properties {
 		if p.Name == property {
-			return yes(p.Verdict == "holds"), nil
+			return decided(p.Name, p.Verdict == "holds", p.IsViolated())
 		}
 	}
 	return "", fmt.Errorf("the run has no property %q", property)
 }
 
+var errInconclusive = errors.New("inconclusive, so neither yes nor no is right; choose another seed or a smaller run")
+
+// decided is yes for what holds, no for what is violated, and otherwise an error.
+func decided(subject string, holds, violated bool) (string, error) {
+	if !holds && !violated {
+		return "", fmt.Errorf("%s is %w", subject, errInconclusive)
+	}
+	return yes(holds), nil
+}
+
 // try runs an experiment that starts from the asked run, which must have the property.
 func (t *told) try(changes string) (Outcome, error) {
-	if _, err := t.holds(""); err != nil {
+	if _, err := t.holds(""); err != nil && !errors.Is(err, errInconclusive) {
 		return Outcome{}, err
 	}
 	if t.changes != "" {
@@ -177,15 +193,51 @@ func yes(b bool) string {
 	return "no"
 }
 
+// readInstant reads 800ms.
+func readInstant(text string) (sim.Time, error) {
+	d, err := time.ParseDuration(text)
+	if err != nil || d < 0 {
+		return 0, fmt.Errorf("%q is not a time; want at 800ms", text)
+	}
+	return sim.Time(d), nil
+}
+
+// checkRoles returns an error if the queries about leaders cannot tell which servers lead. They can if some
+// server takes a leader's role, or if all roles in the run are known.
+func (t *told) checkRoles() error {
+	var shown []string
+	for _, b := range t.beliefs {
+		if !b.Node.IsClient() && b.Role != "" && !slices.Contains(shown, b.Role) {
+			shown = append(shown, b.Role)
+		}
+	}
+	has := func(kind role.Kind) bool {
+		return slices.ContainsFunc(shown, func(name string) bool { return role.Of(name) == kind })
+	}
+	known := strings.Join(role.Leader.Names(), ", ")
+	switch {
+	case len(shown) == 0:
+		return fmt.Errorf("cannot tell which servers lead, because no server's View has a field \"role\"; "+
+			"the known roles of a leader are %s; show one of them, or ask for any field with `count NAME=VALUE at 1s`", known)
+	case has(role.Custom) && !has(role.Leader):
+		return fmt.Errorf("cannot tell which servers lead, because their roles are %s; "+
+			"the known roles of a leader are %s; show one of them, or ask with `count role=NAME at 1s`", strings.Join(shown, ", "), known)
+	}
+	return nil
+}
+
 // leading lists the servers that believed they led at an instant, written at 800ms.
 func (t *told) leading(at string) ([]sim.NodeID, error) {
-	d, err := time.ParseDuration(strings.TrimPrefix(at, "at "))
+	until, err := readInstant(strings.TrimPrefix(at, "at "))
 	if err != nil {
-		return nil, fmt.Errorf("%q is not a time; want at 800ms", at)
+		return nil, err
+	}
+	if err := t.checkRoles(); err != nil {
+		return nil, err
 	}
 	last := map[sim.NodeID]story.Belief{}
 	for _, b := range t.beliefs {
-		if r := t.run.Result.Trace.At(b.Record); r != nil && r.At <= sim.Time(d) {
+		if r := t.run.Result.Trace.At(b.Record); r != nil && r.At <= until {
 			last[b.Node] = b
 		}
 	}
@@ -218,11 +270,17 @@ func (t *told) leader(at string) (string, error) {
 }
 
 // takeovers counts how often a server came to lead.
-func (t *told) takeovers(string) (string, error) {
+func (t *told) takeovers(rest string) (string, error) {
+	if rest != "" {
+		return "", fmt.Errorf("takeovers counts those of the whole run; remove %q", rest)
+	}
+	if err := t.checkRoles(); err != nil {
+		return "", err
+	}
 	n := 0
 	led := map[sim.NodeID]bool{}
 	for _, b := range t.beliefs {
-		if b.Leads && !led[b.Node] {
+		if b.Leads && !b.Down && !led[b.Node] {
 			n++
 		}
 		led[b.Node] = b.Leads && !b.Down
@@ -248,6 +306,14 @@ func (t *told) answer(op string) (string, error) {
 
 // answered counts the operations that were, or those of some clients.
 func (t *told) answered(clients string) (string, error) {
+	if len(t.run.Result.Operations) == 0 {
+		return "", errors.New("the clients of this run record no operations, so their answers cannot be counted; ask for a field with `field NODE NAME at 1s`")
+	}
+	for name := range strings.FieldsSeq(clients) {
+		if _, err := nodeNamed(name, t.run.Result.Clients); err != nil {
+			return "", err
+		}
+	}
 	n := 0
 	for _, o := range t.run.Result.Operations {
 		if o.Outcome == history.OK && (clients == "" || slices.Contains(strings.Fields(clients), sim.Client(o.ID.Client).String())) {

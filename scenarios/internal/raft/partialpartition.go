@@ -95,10 +95,13 @@ func someLinksDown(name, shows string) *engine.Scenario {
 	}
 }
 
-// leaderships counts the leaders that begin while links are down.
+// leaderships counts the leaders while links are down.
 type leaderships struct {
 	count  int64
 	latest raft.Term
+
+	elections int64     // as count, but without a leader from before
+	earlier   raft.Term // the latest that had a leader before the links failed
 }
 
 // addLastingLeader allows five elections while links are down, for what the network loses besides.
@@ -110,16 +113,22 @@ func addLastingLeader(b *engine.Build) {
 		}
 		return fmt.Errorf("%v leads term %d, the sixth leader since the links failed, although every server reaches a majority", node, e.latest)
 	}))
-	b.Count("elections while links are down", func() (int64, bool) { return e.count, true })
+	b.Count("elections while links are down", func() (int64, bool) { return e.elections, true })
 }
 
 func (e *leaderships) look(w *sim.World, node sim.NodeID) {
 	now := time.Duration(w.Now())
-	if now < linksFail || now > linksFail+linksDown || !kit.Leads(w, node) {
+	if now > linksFail+linksDown || !kit.Leads(w, node) {
 		return
 	}
-	if term := w.Node(node).(*kv.Server).Raft().Term(); term > e.latest {
+	switch term := w.Node(node).(*kv.Server).Raft().Term(); {
+	case now < linksFail:
+		e.earlier = max(e.earlier, term)
+	case term > e.latest:
 		e.latest = term
 		e.count++
+		if term > e.earlier {
+			e.elections++
+		}
 	}
 }

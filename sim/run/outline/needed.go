@@ -9,6 +9,7 @@ import (
 	"distsim/checker/story"
 	"distsim/faults"
 	"distsim/internal/planning/ddmin"
+	"distsim/internal/planning/faultkind"
 	"distsim/sim"
 	"distsim/sim/run"
 	"distsim/sim/run/account"
@@ -36,6 +37,7 @@ type needs struct {
 	chance  bool // and a network that is not calm
 	lossy   bool // which has lost messages without a fault
 	count   int  // of the faults that are left, also if they are too many to name
+	unnamed int  // of those, the clock faults of bystanders, which get no row
 	hasNone bool // the plan has no faults
 
 	stop stop
@@ -77,9 +79,11 @@ func (b *builder) test(o Options) needs {
 	if n.count > mostFaults && !complete || slices.ContainsFunc(needed, func(c cause) bool { return c.record == 0 }) {
 		return n
 	}
-	for _, c := range needed {
+	named := t.withoutBystanders(needed)
+	for _, c := range named {
 		n.records = append(n.records, c.record)
 	}
+	n.unnamed = len(needed) - len(named)
 	n.tested, n.each, n.moved = true, complete && !t.open, t.moved
 	n.stop.test(b, t.only(needed), o)
 	if complete && len(needed) <= mostTwins && !b.result.Guests.Any() {
@@ -174,6 +178,28 @@ func (t *tester) least() (needed []cause, complete bool) {
 	return ddmin.Least(needed, ddmin.FirstToLast, t.over, t.fails)
 }
 
+// withoutBystanders leaves out the clock faults of clients that have no part in a violation between other clients. The
+// smallest plan may need such a fault to keep the order of requests. It stays if the whole plan needs it too.
+func (t *tester) withoutBystanders(needed []cause) []cause {
+	named := slices.DeleteFunc(slices.Clone(needed), t.skewsBystander)
+	if len(named) == len(needed) || len(named) == 0 || len(t.result.Plan.Overrides) > 0 || t.over() {
+		return needed
+	}
+	seen, fails := t.judge.Fails(t.only(slices.DeleteFunc(slices.Clone(t.all), t.skewsBystander)))
+	t.spent += seen.Took + runWork
+	if !fails {
+		return needed
+	}
+	return named
+}
+
+func (t *tester) skewsBystander(c cause) bool {
+	isInvolved := func(id sim.NodeID) bool { return !id.IsClient() || slices.Contains(t.finding.Nodes, id) }
+	return slices.ContainsFunc(t.finding.Nodes, sim.NodeID.IsClient) && slices.ContainsFunc(t.trace.Struck, func(f sim.Struck) bool {
+		return f.Fault == c.record && faultkind.Is(f.Kind, faultkind.Clock) && len(f.Nodes) > 0 && !slices.ContainsFunc(f.Nodes, isInvolved)
+	})
+}
+
 func (t *tester) fails(some []cause) bool {
 	seen, fails := t.judge.Fails(t.only(some))
 	t.spent += seen.Took + runWork
@@ -243,6 +269,9 @@ func (n needs) result() string {
 	enough, without := fmt.Sprintf("the %d faults (!) are enough", n.count), "without any one of them"
 	if n.count == 1 {
 		enough, without = "the fault (!) is enough", "without it"
+	}
+	if n.unnamed > 0 {
+		enough = fmt.Sprintf("the marked faults (!) and %d more on the clocks of other clients are enough", n.unnamed)
 	}
 	absent := " this does not happen."
 	if n.moved {

@@ -3,6 +3,7 @@ package outline_test
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -204,5 +205,34 @@ func TestFaultsOfTheLivenessCheckAreNotCounted(t *testing.T) {
 	}
 	if a := account.Of(s.Run, r, r.Headline().Property); a.Faults != 0 {
 		t.Errorf("got %d faults, want none, as the outline says\n%s", a.Faults, a.Text(0))
+	}
+}
+
+// c1 is not in the violation, but its clock is the cause.
+func TestTheClockOfAnotherClientStaysIfThePlanNeedsIt(t *testing.T) {
+	build := func(s *run.Setup) {
+		late := false
+		s.World.AddServer(func() sim.Node { return &monitor{} })
+		s.World.AddClient(sim.Go(func(p *sim.Proc) {
+			p.Sleep(10 * ms)
+			before := p.Now()
+			p.Sleep(50 * ms)
+			late = p.Now()-before > int64(time.Second)
+		}))
+		s.World.AddClient(sim.Go(func(p *sim.Proc) {
+			p.Sleep(100 * ms)
+			p.Invoke(p.NextOp(), ops.Op{Kind: ops.Get, Key: "k"})
+		}))
+		s.Judge = func() ([]checker.Result, error) {
+			result := checker.Result{Property: "answered", Verdict: checker.Holds}
+			if late && slices.ContainsFunc(s.World.Trace().Struck, func(f sim.Struck) bool { return f.Kind == "crash" }) {
+				result.Verdict, result.Detail, result.Ops = checker.Violated, "it still waits", s.World.History()
+			}
+			return []checker.Result{result}, nil
+		}
+	}
+	rows, _ := outlineAndSteps(t, build, "faults:\n  - clock_step: {target: c1, by: 2s}\n    at: 30ms\n  - crash: {target: n1}\n    at: 40ms\n    for: 10ms\n")
+	if !strings.Contains(rows, "clock of c1") || !strings.Contains(rows, "the 2 faults (!) are enough") {
+		t.Errorf("got\n%s\nwant the clock of c1 as one of two faults", rows)
 	}
 }

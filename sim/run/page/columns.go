@@ -8,6 +8,7 @@ import (
 	"unicode/utf8"
 
 	"distsim/internal/kernel/display"
+	"distsim/internal/trace/calls"
 	"distsim/internal/trace/nodenames"
 	"distsim/internal/trace/wallclock"
 	"distsim/sim"
@@ -99,6 +100,9 @@ func columnsOf(result *run.Result, fields map[uint64][]sim.Field, clocks *wallcl
 		text := names.In(r.Text)
 		if r.Kind == sim.KindDeliver || r.Kind == sim.KindMiss { // the send has said it
 			text = ""
+		}
+		if r.Kind == sim.KindInvoke || r.Kind == sim.KindReturn {
+			text = calls.NameWaits(text)
 		}
 		c.text = binary.AppendUvarint(c.text, c.strings.ref(clocks.In(text)))
 		for _, f := range merged(r.Fields, fields[r.Seq]) {

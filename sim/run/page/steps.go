@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"distsim/checker/story"
+	"distsim/internal/trace/calls"
 	"distsim/sim/run/account"
 )
 
@@ -30,10 +31,12 @@ type step struct {
 
 // summaryOf has the steps of the account, if that is whole and about the same property.
 func summaryOf(s *story.Story, a *account.Account) summary {
-	out := summary{Story: s, Steps: []step{}}
+	worded := *s
+	worded.Detail = calls.NameWaits(s.Detail)
+	out := summary{Story: &worded, Steps: []step{}}
 	for _, told := range s.Steps {
 		x := step{Step: told}
-		x.Text, x.Note = shorten(told.Text), shorten(told.Note)
+		x.Text, x.Note = shorten(calls.NameWaits(told.Text)), shorten(told.Note)
 		x.Map.Arrow = told.Map.Arrow
 		out.Steps = append(out.Steps, x)
 	}
@@ -65,8 +68,8 @@ func stepOf(r account.Row) step {
 		note = strings.TrimSuffix("repeats until the end; "+note, "; ")
 	}
 	return step{
-		Step:  story.Step{AtNS: r.AtNS, Record: r.Record, Text: shorten(text), Note: shorten(note), Fault: r.Fault != 0},
-		Label: r.Label(), Changes: shorten(changes), Effects: shorten(effects),
+		Step:  story.Step{AtNS: r.AtNS, Record: r.Record, Text: shorten(calls.NameWaits(text)), Note: shorten(note), Fault: r.Fault != 0},
+		Label: r.Label(), Changes: shorten(changes), Effects: shorten(calls.NameWaits(effects)),
 	}
 }
 

@@ -33,6 +33,14 @@ window.probe = {
     ];
   },
 
+  // nearestMessage is the title of the message whose line is nearest to a label.
+  nearestMessage(pattern) {
+    const b = probe.all(".cluster text").find((e) => pattern.test(e.textContent)).getBBox();
+    const gap = ({ x, y }) => Math.hypot(Math.max(b.x - x, 0, x - b.x - b.width), Math.max(b.y - y, 0, y - b.y - b.height));
+    const distance = (line) => Math.min(...Array.from({ length: 51 }, (_, i) => gap(line.getPointAtLength((line.getTotalLength() * i) / 50))));
+    return probe.all(".cluster .trail").sort((p, q) => distance(p) - distance(q))[0].parentNode.querySelector("title").textContent;
+  },
+
   // cutOff lists the labels that are larger than their room. A glyph may reach a little beyond its line.
   cutOff: () => probe.all(":is(.caption, .tile > *, .tile span span, summary, .elections li *, .operations span, .leases span, .transactions td)")
     .filter((e) => e.clientWidth > 0 && (e.scrollWidth > e.clientWidth || e.scrollHeight > e.clientHeight + 8)).map((e) => "cut off: " + e.textContent),

@@ -2,7 +2,7 @@
 import { type Belief, type Wall } from "../data";
 import { after } from "../dom";
 import { paintOf } from "../paint";
-import { type Run } from "../run";
+import { type Operation, type Run } from "../run";
 import { type View } from "../view";
 import { type Caption } from "./caption";
 import { Disks } from "./disk";
@@ -98,17 +98,24 @@ export class Model {
   }
 
   // lacksMajority reports whether a leader reaches at most half of its group. Servers that are down or in a later term do not count.
-  lacksMajority({ node, leads }: NodeState): boolean {
+  lacksMajority({ node, leads }: { node: number; leads: boolean }, record = this.view.record): boolean {
     const group = [...(this.groups[node] ?? [])];
     if (!leads || group.length < 3) return false;
-    const { run, view: { record } } = this;
-    const { sides = [], cuts = [] } = this.wall() ?? {};
+    const { run } = this;
+    const { sides = [], cuts = [] } = this.wall(record) ?? {};
     const sideOf = (n: number) => sides.find((side) => side.includes(n));
     const term = (n: number) => Number(termOf(this.itemsAt(n, record))?.text);
     const isCut = (n: number) => cuts.some(({ from, to }) => [from, to].every((name) => name === run.name(n) || name === run.name(node)));
     const isWalled = (n: number) => sideOf(n) && sideOf(node) && sideOf(n) !== sideOf(node);
     const missing = group.filter((n) => this.belief(n, record).flags & 4 || isCut(n) || isWalled(n) || term(n) > term(node));
     return 2 * missing.length >= group.length;
+  }
+
+  // answersWithoutMajority are the operations that a leader has completed in a partition, without a majority from their start to their end.
+  answersWithoutMajority(node: number): Operation[] {
+    const lacks = (record: number) => this.lacksMajority({ node, leads: (this.belief(node, record).flags & 1) > 0 }, record);
+    const isCutOff = ({ begun, ended }: Operation) => this.wall(begun) && this.wall(begun) === this.wall(ended) && lacks(begun) && lacks(ended);
+    return this.run.operations.filter((op) => op.by === node && !/ -> (unknown|failed)\b/.test(op.heard) && isCutOff(op));
   }
 
   // left is the µs until the deadline of a timer or lease, on its node's clock.
@@ -129,9 +136,8 @@ export class Model {
     return this.nodes.filter((node) => run.isServer(node) || run.time(this.believed[node]?.[0] ?? 0) <= run.time(record));
   }
 
-  // wall is the partition at the cursor.
-  wall(): Wall | undefined {
-    const { record } = this.view;
+  // wall is the partition at a record.
+  wall(record = this.view.record): Wall | undefined {
     return this.run.doc.walls.find((w) => w.from <= record && (w.to === 0 || record < w.to));
   }
 

@@ -10,14 +10,18 @@ import { emsOf, sizes } from "./type";
 // Pace is the scale on which the player runs. Its unit is a message's usual time in flight, in µs.
 export interface Pace { scale: Scale; unit: number }
 
+// Label names a message or a failed link. Its texts get shorter, and the first that fits is written.
+interface Label { texts: string[]; at: Point; look: string; line: Point[] }
+
 const mostMessages = 160;
+const clearance = 10; // px between a label and the lines that it does not name
 const lingers = 1.5; // units for which a loss stays visible
 
 export class Network {
   private readonly parts: SVGElement[] = [];
   private readonly taken: Box[];
   private readonly walls: Box[];
-  private readonly labels: { texts: string[]; at: Point; look: string }[] = [];
+  private readonly labels: Label[] = [];
 
   constructor(private readonly model: Model, private readonly layout: Layout, private readonly pace: Pace) {
     this.taken = [...layout.boxes.values()].map((box) => grown(box, 5));
@@ -29,7 +33,7 @@ export class Network {
     this.failedLinks();
     this.received();
     const all = this.messages();
-    if (all.length > mostMessages) this.labels.push({ texts: [`${all.length - mostMessages} more messages`], at: [this.layout.width / 2, this.layout.height / 2], look: "" });
+    if (all.length > mostMessages) this.labels.push({ texts: [`${all.length - mostMessages} more messages`], at: [this.layout.width / 2, this.layout.height / 2], look: "", line: [] });
     for (const j of all.slice(-mostMessages)) this.message(j);
     this.writeLabels();
     return this.parts;
@@ -64,7 +68,7 @@ export class Network {
       if (!this.joins(from, to)) continue;
       const route = this.layout.route(from, to);
       this.parts.push(s("path", { class: "failed", d: trail(route, 1) }));
-      this.labels.push({ texts: [`${run.name(from)}${sign}${run.name(to)} cut`], at: route(0.5), look: "fault" });
+      this.labels.push({ texts: [`${run.name(from)}${sign}${run.name(to)} cut`], at: route(0.5), look: "fault", line: pointsOf(route, 1) });
     }
   }
 
@@ -84,12 +88,16 @@ export class Network {
     return drawn.filter((j) => !all.end[j] || (all.end[j] as number) > record || ((all.lost[j] || all.from[j] === all.to[j]) && (all.to[j] as number) >= lostSince));
   }
 
-  // received draws the message that has caused the caption's event, in that instant.
+  // received draws the message that has caused the caption's event, in that instant, and those of its type that have arrived with it.
   private received(): void {
     const { run, view, caption: { from } } = this.model;
-    if (run.kindOf(from) !== "deliver" || run.time(from) !== view.cursor || !this.joins(run.col.node[from], run.col.peer[from])) return;
-    const j = run.messages.end.indexOf(from);
-    if (j >= 0 && run.messages.from[j] !== view.cursor) this.message(j, "received");
+    if (run.kindOf(from) !== "deliver" || run.time(from) !== view.cursor) return;
+    for (let r = view.record, drawn = 0; r > 0 && run.time(r) === view.cursor && drawn < mostMessages; r--) {
+      if (run.kindOf(r) !== "deliver" || run.type(r) !== run.type(from) || !this.joins(run.col.node[r], run.col.peer[r])) continue;
+      const j = run.messages.end.indexOf(r);
+      if (j >= 0 && run.messages.from[j] !== view.cursor) this.message(j, "received");
+      drawn++;
+    }
   }
 
   private message(j: number, look = "message"): void {
@@ -118,7 +126,8 @@ export class Network {
     this.taken.push({ x: x - 8, y: y - 8, width: 16, height: 16 });
     const type = methodOf(label) ?? label.split(/[ (]/, 1)[0] ?? "";
     const loss = { cut: "lost", lost: "dropped", down: "lost: node down" }[run.doc.fates[fate] ?? ""] ?? run.fate(fate);
-    this.labels.push({ texts: lost ? [`${type} ${loss}`, loss] : label.length <= 36 ? [label, type] : [type], at: [x, y], look: lost ? "fault" : "" });
+    const texts = lost ? [`${type} ${loss}`, loss] : refusal(run.said(send)) ?? (label.length <= 36 ? [label, type] : [type]);
+    this.labels.push({ texts, at: [x, y], look: lost ? "fault" : "", line: pointsOf(route, share) });
   }
 
   // reach is the share of its route at which a lost message ends: at a receiver that is down, at a wall, or halfway.
@@ -132,17 +141,23 @@ export class Network {
     return 0.5;
   }
 
-  // writeLabels writes each text once, beside one of the things that it names, where it covers nothing else.
+  // writeLabels writes each text once, beside one of the things that it names, where it covers nothing else
+  // and is no nearer to a line that it does not name.
   private writeLabels(): void {
     const area = { x: 0, y: 0, width: this.layout.width, height: this.layout.height };
     const free = (b: Box) => contains(area, [b.x, b.y]) && contains(area, [b.x + b.width, b.y + b.height]) && !this.taken.some((t) => meet(t, b));
     const written = new Set<string>();
-    for (const { texts, at: [x, y], look } of this.labels) {
+    for (const { texts, at, look, line } of this.labels) {
       for (const text of texts) {
         if (written.has(text.toLowerCase())) break;
         const width = emsOf(text) * sizes.small + 8;
-        const spots = [10, 40].flatMap((far) => [-9, far, -18 - far].flatMap((down) => [far, -far - width, -width / 2].map((right): Point => [x + right, y + down])));
-        const box = spots.map(([left, top]) => ({ x: left, y: top, width, height: 18 })).find(free);
+        const others = this.labels.filter((other) => !other.texts.includes(text));
+        const isBeside = (b: Box) => {
+          const own = Math.max(clearance, distance(b, [at, ...line]));
+          return others.every((other) => distance(b, other.line) > own);
+        };
+        const anchors = [at, ...line.filter((_, i) => i % 4 === 0 && i > 0).reverse()];
+        const box = anchors.flatMap((p) => spotsAround(p, width)).find((b) => free(b) && isBeside(b));
         if (!box) continue;
         this.taken.push(box);
         written.add(text.toLowerCase());
@@ -153,8 +168,30 @@ export class Network {
   }
 }
 
+// refusal has the labels of a reply that says no. Its type alone would read like a success.
+function refusal(said: string): string[] | undefined {
+  if (said === "refused, no leader known") return ["Refused: no leader", "Refused"];
+  if (/^refused\b/.test(said)) return said.length <= 36 ? [said.replace(/^refused(,?)/, (_, comma) => (comma ? "Refused:" : "Refused")), "Refused"] : ["Refused"];
+  return /^no vote\b/.test(said) ? ["Vote refused", "Refused"] : undefined;
+}
+
+// spotsAround are the places for a label of a width beside a point, the nearest first.
+function spotsAround([x, y]: Point, width: number): Box[] {
+  return [10, 24].flatMap((far) => [-9, far, -18 - far].flatMap((down) => [far, -far - width, -width / 2].map((right) => ({ x: x + right, y: y + down, width, height: 18 }))));
+}
+
+// distance is from a box to the nearest of some points.
+function distance(b: Box, points: Point[]): number {
+  return Math.min(...points.map(([x, y]) => Math.hypot(x - clamp(x, b.x, b.x + b.width), y - clamp(y, b.y, b.y + b.height))));
+}
+
+// pointsOf are those of a route up to a share.
+function pointsOf(route: Route, share: number): Point[] {
+  const pieces = 16;
+  return Array.from({ length: pieces + 1 }, (_, i) => route((share * i) / pieces));
+}
+
 // trail is a route up to a share, as a path.
 function trail(route: Route, share: number): string {
-  const pieces = 16;
-  return "M" + Array.from({ length: pieces + 1 }, (_, i) => route((share * i) / pieces).map((n) => Math.round(n * 2) / 2)).join("L");
+  return "M" + pointsOf(route, share).map((p) => p.map((n) => Math.round(n * 2) / 2)).join("L");
 }

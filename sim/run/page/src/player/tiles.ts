@@ -1,7 +1,7 @@
 // The box of a node: its role, term and vote, its fields, its disk, its clock, and its timers.
 import { clamp, h, lasting, reading } from "../dom";
 import { paintOf } from "../paint";
-import { pauseWord } from "../run";
+import { type Operation, pauseWord } from "../run";
 import { diskLine } from "./disk";
 import { type Model, type NodeState } from "./model";
 import { patch } from "./patch";
@@ -88,6 +88,8 @@ function linesOf(model: Model, node: number): Line[] {
   if (changes.some((x) => isField(x, "term"))) add(sizeOf("term"), (s) => term(model, s));
   if (changes.some((x) => isField(x, "vote"))) add(sizes.small, (s) => minority(model, s) || vote(model, s));
   else if (beliefs.some((b) => b[3]) && model.run.doc.beliefs.some((b) => b[3] && b[3] !== b[0])) add(sizes.small, (s) => minority(model, s) || follows(model, s));
+  const unconfirmed = model.answersWithoutMajority(node);
+  if (unconfirmed.length > 0) add(sizes.small, (s) => stillAnswers(model, s, unconfirmed));
   if (operations.length > 0) {
     add(sizes.small, (s, room) => {
       const { record, cursor } = model.view;
@@ -114,6 +116,13 @@ function subjectOf(model: Model): Subject {
 }
 
 function minority(model: Model, state: NodeState): HTMLElement | false { return line(model.lacksMajority(state) && "no majority", "outvoted"); }
+
+// stillAnswers marks a leader that has answered without a majority in this partition, unlike one that only believes it leads.
+function stillAnswers(model: Model, state: NodeState, answers: Operation[]): HTMLElement | false {
+  const since = model.wall()?.from ?? Infinity;
+  const has = answers.some((op) => op.begun >= since && op.ended <= model.view.record);
+  return line(has && model.lacksMajority(state) && "still answers", "outvoted unsafe");
+}
 
 // disk leaves out the names of files if they do not fit.
 function disk(model: Model, state: NodeState, room: number): HTMLElement | false {
