@@ -112,6 +112,9 @@ func siteLessons(known []*scenarios.Scenario, own []string) ([]*lesson.Lesson, e
 		if slices.Contains(lessonNames(all), l.Name) {
 			return nil, fmt.Errorf("--lesson: the site has a lesson %q already; rename %s", l.Name, file)
 		}
+		if err := l.ReadImages(); err != nil {
+			return nil, err
+		}
 		if err := l.Check(known); err != nil {
 			return nil, err
 		}

@@ -31,7 +31,7 @@
 //
 // Code between fences is shown as it is.
 //
-// Contents: parse.go, markdown.go, facts.go, answers.go, text.go the file ·
+// Contents: parse.go, markdown.go, facts.go, answers.go, text.go, images.go the file ·
 // session.go its runs · judge.go, truth.go, experiment.go grading ·
 // show.go, steps.go, stretch.go, measure.go, exhibit.go what is shown · play.go, pager.go a lesson in a terminal ·
 // state.go what the student has done · catalogue.go the lessons of this project.
@@ -82,6 +82,8 @@
 //   - dash before its explanation: ` - `, ` -- `, ` – ` or ` — `, one kind per list; use ` — ` if the answer contains ` - `
 //   - text: headings, lists, quotations, links, emphasis and code; fenced code and tables are shown as typed, indented code
 //     and HTML as ordinary text
+//   - image: `![words](FILE)`, a PNG, JPEG, GIF, WebP or SVG file of up to 8 MiB in the lesson's folder or below it; a terminal
+//     prints the words and the name
 //   - notes: `<!-- comments -->` are not shown, but students can read them in the site's source
 //
 // A lesson and a --state file may have up to 1 MiB each, an answer 51 lines, and a list 8 levels.

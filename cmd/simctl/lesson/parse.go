@@ -23,7 +23,8 @@ type Lesson struct {
 	About    string   // the property that it is about; "": the first that is violated
 	Mode     Mode
 	Parts    []Part
-	Source   string // the file's text, in UTF-8
+	Source   string  // the file's text, in UTF-8
+	Images   []Image // after ReadImages
 
 	line    int      // that names the scenario
 	changes []change // that make the first run from the seed's

@@ -92,9 +92,9 @@ func (b *block) take() string {
 // lineMarker matches the start of a list item or a quotation in a Text.
 var lineMarker = lazyregexp.New(`^ *(-|\d+\.|>) `)
 
-// inline matches the markup within a line: code, an escaped character, a link, and strong or simple
+// inline matches the markup within a line: code, an escaped character, a link or image, and strong or simple
 // emphasis. The site has the same expression in src/widgets.ts.
-var inline = lazyregexp.New("(`[^`]+`)" + `|\\([*_\[\]<>#|])|!?\[([^\[\]]+)\]\(((?:[^()\s]|\([^()\s]*\))+)\)` +
+var inline = lazyregexp.New("(`[^`]+`)" + `|\\([*_\[\]<>#|])|(?:!\[\]|!?\[([^\[\]]+)\])\(((?:[^()\s]|\([^()\s]*\))+)\)` +
 	`|\*\*([^*]+)\*\*|\b__([^_]+)__\b|\*([^*\s](?:[^*]*[^*\s])?)\*|\b_([^_]+)_\b`)
 
 // unmarked is a text for a terminal: without emphasis, and with the address of a link behind its words.

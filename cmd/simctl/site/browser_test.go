@@ -27,6 +27,8 @@ var picture = flag.String("picture", "", "write the picture of docs/course.md to
 
 const markup = `</script><img src=x onerror=alert(1)>`
 
+const square = `<svg xmlns="http://www.w3.org/2000/svg" width="30" height="30"/>`
+
 const lists = "Steps:\n1. **split**\n   * [Raft](raft.html)\n   * [no](javascript:alert(1))\n1. wait\n\n> Note: X\n\n<!-- hidden -->\n\n"
 
 // The site is written by the real command, and served from a subfolder by a plain file server.
@@ -38,8 +40,11 @@ func TestSweepSite(t *testing.T) {
 		t.Fatal(err)
 	}
 	own := filepath.Join(dir, "own.md")
-	text := strings.ReplaceAll("# X\n> scenario: split-brain · teaches: X\n## X\n"+lists+"X\n- [ ] X — X\n- [ ] two\n\n`leaders at 1s`\n", "X", markup)
+	text := strings.ReplaceAll("# X\n> scenario: split-brain · teaches: X\n## X\n"+lists+"![a square](square.svg)\n\nX\n- [ ] X — X\n- [ ] two\n\n`leaders at 1s`\n", "X", markup)
 	if err := os.WriteFile(own, []byte(text), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	if err := os.WriteFile(filepath.Join(dir, "square.svg"), []byte(square), 0o644); err != nil {
 		t.Fatal(err)
 	}
 	if out, err := exec.Command(simctl, "site", filepath.Join(dir, "course"), "--lesson", own).CombinedOutput(); err != nil {
@@ -190,8 +195,13 @@ func texts(v visitor) {
 	v.clicks(".busy button", "Stop")
 	v.clicks(".choice button", markup)
 	v.sees(".choice p", markup)
-	if v.eval(`document.querySelector('img')`) != "null" {
+	if v.eval(`document.querySelector('img:not([alt="a square"])')`) != "null" {
 		v.Error("a text has become an element")
+	}
+	image := v.sees(`.lesson img[alt="a square"]`, "")
+	browsertest.Eventually(v.T, v.tab, image+".complete")
+	if width := v.eval("%s.naturalWidth", image); width != "30" {
+		v.Errorf("the lesson's image is %s px wide, want 30", width)
 	}
 }
 

@@ -1,7 +1,9 @@
 package site
 
 import (
+	"crypto/sha256"
 	"encoding/json"
+	"fmt"
 	"slices"
 
 	"distsim/cmd/simctl/internal/challenge"
@@ -46,6 +48,8 @@ type outline struct {
 	Mode    lesson.Mode `json:"mode"`
 	Source  string      `json:"source"`
 	Items   []item      `json:"items"` // as lesson.Items counts them
+
+	Images map[string]string `json:"images,omitempty"` // the site's files, by their addresses in the text
 }
 
 type item struct {
@@ -58,7 +62,10 @@ type item struct {
 func (c Content) encode() ([]byte, error) {
 	lessons := []outline{}
 	for _, l := range c.Lessons {
-		o := outline{l.Name, l.Title, l.Teaches, l.Minutes, l.About, l.Mode, l.Source, []item{}}
+		o := outline{l.Name, l.Title, l.Teaches, l.Minutes, l.About, l.Mode, l.Source, []item{}, map[string]string{}}
+		for _, image := range l.Images {
+			o.Images[image.Address] = imageName(image)
+		}
 		for _, part := range l.Parts {
 			for i, x := range part.Items {
 				it := itemOf(x)
@@ -71,6 +78,26 @@ func (c Content) encode() ([]byte, error) {
 		lessons = append(lessons, o)
 	}
 	return json.Marshal(map[string]any{"lessons": lessons, "challenges": c.challenges(), "sections": append([]Section{}, c.Sections...)})
+}
+
+// images are the files of the lessons' images, each once.
+func (c Content) images() []File {
+	var all []File
+	for _, l := range c.Lessons {
+		for _, image := range l.Images {
+			name := imageName(image)
+			if !slices.ContainsFunc(all, func(f File) bool { return f.Name == name }) {
+				all = append(all, File{name, image.Data})
+			}
+		}
+	}
+	return all
+}
+
+// imageName depends on the content, so that two lessons can each have a figure.png.
+func imageName(image lesson.Image) string {
+	sum := sha256.Sum256(image.Data)
+	return fmt.Sprintf("image-%x%s", sum[:8], image.Extension)
 }
 
 // challenges are those whose scenario the site has, together with its twin.

@@ -33,7 +33,7 @@ const generator = `<meta name="generator" content="simctl site">`
 // index takes the version of the other files. They are asked for under it, so that no cache mixes two sites.
 const index = `<!doctype html>
 <html lang="en" data-version="%[1]x"><head><meta charset="utf-8">
-<meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; connect-src 'self'; img-src data:; base-uri 'none'; form-action 'none'">
+<meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; connect-src 'self'; img-src 'self' data:; base-uri 'none'; form-action 'none'">
 <meta name="viewport" content="width=device-width,initial-scale=1">
 <meta name="referrer" content="no-referrer">
 ` + generator + `
@@ -65,6 +65,7 @@ func Files(c Content, s *Simulator) ([]File, error) {
 		}
 		files = append(files, File{f.name, data})
 	}
+	files = append(files, c.images()...)
 	version := sha256.New()
 	for _, f := range files {
 		version.Write(f.Data)

@@ -1,5 +1,5 @@
 // Package page writes a run as one web page: a player that animates the cluster beside the steps
-// that lead to a violation, and a timeline of the whole run.
+// that lead to a violation, and a timeline of the whole run. The player can present the steps, and save them as pictures.
 //
 //	err := page.Write(w, page.Run{Title: "split-brain, seed 1", Result: result})
 //
@@ -113,7 +113,7 @@ func assemble(w io.Writer, title string, data []byte) error {
 	var b bytes.Buffer
 	fmt.Fprintf(&b, `<!doctype html>
 <html lang="en"><head><meta charset="utf-8">
-<meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src '%s' '%s'; style-src '%s'">
+<meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src '%s' '%s'; style-src '%s'; img-src data:">
 <meta name="viewport" content="width=device-width,initial-scale=1">
 <meta name="referrer" content="no-referrer">
 <title>%s</title>

@@ -37,6 +37,7 @@ export interface Lesson {
   mode: "" | "pretest" | "posttest";
   source: string;
   items: Item[];
+  images?: Record<string, string>; // the site's files, by their addresses in the text
 }
 
 export interface Item {

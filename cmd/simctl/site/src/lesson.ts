@@ -26,7 +26,7 @@ export class LessonPage {
     for (const [i, item] of this.lesson.items.entries()) {
       if (this.gone.aborted) return;
       if (item.heading) page.append(h("h2", {}, item.heading));
-      if (item.kind === "text") page.append(...paragraphs(item.text));
+      if (item.kind === "text") page.append(...paragraphs(item.text, this.lesson.images));
       else if (item.kind === "code") page.append(h("pre", {}, item.text));
       else if (item.kind === "question") await this.question(item, i);
       else page.append(await insist(page, () => this.show(i)));
@@ -71,7 +71,7 @@ export class LessonPage {
   // question ends when it is answered. In practice the other answers can still be tried after that.
   private async question(item: Item, index: number): Promise<void> {
     const { mode } = this.lesson;
-    const box = this.element.appendChild(h("fieldset", { class: "question" }, item.text && h("legend", {}, ...paragraphs(item.text))));
+    const box = this.element.appendChild(h("fieldset", { class: "question" }, item.text && h("legend", {}, ...paragraphs(item.text, this.lesson.images))));
     let chosen: (i: number) => void;
     const choice = () => new Promise<number>((resolve) => (chosen = resolve));
     const rows = (item.choices ?? []).map((text, i) =>
@@ -97,7 +97,7 @@ export class LessonPage {
     const { right, text, run } = feedback;
     const compared = run?.changes && this.lesson.mode === "";
     row.dataset["right"] = String(right);
-    row.append(h("p", {}, h("b", {}, right ? "✓ Right. " : "✗ Wrong. "), ...prose(text + " "),
+    row.append(h("p", {}, h("b", {}, right ? "✓ Right. " : "✗ Wrong. "), ...prose(text + " ", this.lesson.images),
       compared && h("a", { href: this.comparison(run) }, "Compare the runs")));
   }
 }

@@ -1,7 +1,7 @@
 // One run of an experiment: verdict, tracks and story.
 
 import { cycleOf } from "../../../../sim/run/page/src/cycle";
-import { counted, h } from "../../../../sim/run/page/src/dom";
+import { counted, h, save } from "../../../../sim/run/page/src/dom";
 import { legend } from "../../../../sim/run/page/src/legend";
 import { briefly } from "../../../../sim/run/page/src/link";
 import { stage } from "../../../../sim/run/page/src/stage";
@@ -10,7 +10,7 @@ import { type Tracks } from "../../../../sim/run/page/src/tracks";
 import { type View } from "../../../../sim/run/page/src/view";
 import { type Engine, type Outcome, type Path, type Why } from "./engine";
 import { causes } from "./exhibit";
-import { button, insist, save } from "./widgets";
+import { button, insist } from "./widgets";
 
 export interface Shown {
   path: Path;

@@ -1,8 +1,8 @@
 // What the student has done, in the format of `simctl lesson --state`. It stays in this browser.
 
-import { h } from "../../../../sim/run/page/src/dom";
+import { h, save } from "../../../../sim/run/page/src/dom";
 import { type Engine } from "./engine";
-import { button, complaint, save } from "./widgets";
+import { button, complaint } from "./widgets";
 
 export interface Result {
   questions: number;

@@ -25,50 +25,47 @@ export async function insist<T>(place: HTMLElement, work: () => Promise<T>): Pro
 }
 
 // inline matches the markup within a line, as in lesson/text.go.
-const inline = /(`[^`]+`)|\\([*_[\]<>#|])|!?\[([^[\]]+)\]\(((?:[^()\s]|\([^()\s]*\))+)\)|\*\*([^*]+)\*\*|\b__([^_]+)__\b|\*([^*\s](?:[^*]*[^*\s])?)\*|\b_([^_]+)_\b/g;
+const inline = /(`[^`]+`)|\\([*_[\]<>#|])|(?:!\[\]|!?\[([^[\]]+)\])\(((?:[^()\s]|\([^()\s]*\))+)\)|\*\*([^*]+)\*\*|\b__([^_]+)__\b|\*([^*\s](?:[^*]*[^*\s])?)\*|\b_([^_]+)_\b/g;
 
-// prose is a text with the emphasis, code and links of Markdown, and no other markup.
-export function prose(text: string): (HTMLElement | string)[] {
+// Images has the files of a lesson's images, by their addresses in its text.
+type Images = Record<string, string>;
+
+// prose is a text with the emphasis, code, links and images of Markdown, and no other markup.
+export function prose(text: string, images: Images = {}): (HTMLElement | string)[] {
   const parts: (HTMLElement | string)[] = [];
   let done = 0;
   for (const m of text.matchAll(inline)) {
-    parts.push(text.slice(done, m.index), marked(m));
+    parts.push(text.slice(done, m.index), marked(m, images));
     done = m.index + m[0].length;
   }
   return [...parts, text.slice(done)];
 }
 
-function marked([, code, escaped, words, address, stars, bars, star, bar]: RegExpMatchArray): HTMLElement | string {
+function marked([whole, code, escaped, words, address, stars, bars, star, bar]: RegExpMatchArray, images: Images): HTMLElement | string {
   if (code) return h("code", {}, code.slice(1, -1));
   if (address) {
+    if (whole.startsWith("!") && Object.hasOwn(images, address)) return h("img", { src: images[address], alt: words ?? "" });
     const safe = /^(https?:\/\/|[^:]*$)/.test(address); // no javascript: or data:
-    return safe ? h("a", { href: address, target: "_blank", rel: "noopener" }, words) : `${words} (${address})`;
+    return safe ? h("a", { href: address, target: "_blank", rel: "noopener" }, words ?? address) : `${words ?? ""} (${address})`;
   }
-  return escaped ?? h((stars ?? bars) ? "strong" : "em", {}, ...prose(stars ?? bars ?? star ?? bar ?? ""));
+  return escaped ?? h((stars ?? bars) ? "strong" : "em", {}, ...prose(stars ?? bars ?? star ?? bar ?? "", images));
 }
 
 // paragraphs shows a Text of package lesson, in which each list item and quotation has a line.
-export function paragraphs(text: string): HTMLElement[] {
+export function paragraphs(text: string, images: Images = {}): HTMLElement[] {
   const top = h("div");
   const items: HTMLElement[] = [top]; // the last one at each level
   for (const line of text.split("\n")) {
     const [, margin = "", marker, rest = line] = /^( *)(-|\d+\.|>) (.*)$/s.exec(line) ?? [];
     if (marker === undefined || marker === ">") {
-      top.append(h(marker ? "blockquote" : "p", {}, ...prose(rest)));
+      top.append(h(marker ? "blockquote" : "p", {}, ...prose(rest, images)));
       continue;
     }
     items.splice(margin.length / 2 + 1);
     const [parent, tag] = [items.at(-1) ?? top, marker === "-" ? "ul" : "ol"] as const;
     const last = parent.lastElementChild;
     const list = last?.localName === tag ? last : parent.appendChild(h(tag));
-    items.push(list.appendChild(h("li", { value: tag === "ol" && parseInt(marker) }, ...prose(rest))));
+    items.push(list.appendChild(h("li", { value: tag === "ol" && parseInt(marker) }, ...prose(rest, images))));
   }
   return [...top.children] as HTMLElement[];
-}
-
-// save hands a text to the browser as a download.
-export function save(name: string, text: string): void {
-  const href = URL.createObjectURL(new Blob([text]));
-  h("a", { href, download: name }).click();
-  setTimeout(() => URL.revokeObjectURL(href), 60_000);
 }

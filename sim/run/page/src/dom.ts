@@ -26,6 +26,13 @@ function fill(element: Element, props: Record<string, unknown>, children: Child[
   for (const child of children) if (child) element.append(child);
 }
 
+// save hands a file to the browser as a download.
+export function save(name: string, content: string | Blob): void {
+  const href = URL.createObjectURL(new Blob([content]));
+  h("a", { href, download: name }).click();
+  setTimeout(() => URL.revokeObjectURL(href), 60_000);
+}
+
 export function clamp(x: number, least: number, most: number): number {
   return Math.max(least, Math.min(most, x));
 }

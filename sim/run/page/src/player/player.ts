@@ -2,6 +2,7 @@
 import { after, clamp, h, s } from "../dom";
 import { type Run } from "../run";
 import { foldIdle } from "../scale";
+import { slideTools } from "../slides/tools";
 import { type View } from "../view";
 import { Model } from "./model";
 import { type Pace } from "./network";
@@ -61,7 +62,7 @@ export class Player {
     this.speed.value = String(chosenSpeed ?? (options.to === undefined ? 1 : this.speedForAMinute()));
     const pictures = h("div", { class: "pictures" }, ...this.pictures.map((p) => p.element));
     pictures.style.setProperty("--panels", String(titles.length));
-    this.element = h("section", { class: "player", "aria-label": "player", onkeydown: (e: KeyboardEvent) => this.key(e) }, this.controls(), pictures);
+    this.element = h("section", { class: "player", "aria-label": "player", onkeydown: (e: KeyboardEvent) => this.key(e) }, this.controls(options), pictures);
     this.fitTo(pictures);
     views.forEach((view, i) => this.follow(view, this.pictures[i] as Picture));
     options.gone?.addEventListener("abort", () => this.pause());
@@ -171,7 +172,7 @@ export class Player {
     });
   }
 
-  private controls(): HTMLElement {
+  private controls({ labels }: Options): HTMLElement {
     const { speed, slider, seconds } = this;
     const button = (name: keyof typeof icons, key: string, by: 1 | -1) =>
       h("button", { type: "button", "aria-label": name, title: `${name} (${key})`, onclick: () => this.byHand(() => this.jump("changes", by)) },
@@ -187,7 +188,8 @@ export class Player {
     seconds.addEventListener("focus", () => this.pause());
     seconds.addEventListener("change", () => this.byHand(() => this.seek(seconds.value === "" ? this.cursor : Math.round(seconds.valueAsNumber * 1e6))));
     return h("div", { class: "controls" }, button("previous change", "Shift+←", -1), this.toggle,
-      button("next change", "Shift+→", 1), speed, slider, h("label", {}, seconds, " s"));
+      button("next change", "Shift+→", 1), speed, slider, h("label", {}, seconds, " s"),
+      ...slideTools(this.views, this.pace, labels, () => this.pause()));
   }
 
   private key(e: KeyboardEvent): void {

@@ -34,10 +34,10 @@ export class Ring implements Layout {
   private readonly routes = new Map<string, Route>();
 
   // The height is that which any partition of the run needs, so that nothing below moves.
-  constructor(model: Model, readonly wall: Wall | undefined, readonly width: number, private readonly heights: Pair<number>) {
+  constructor(model: Model, readonly wall: Wall | undefined, readonly width: number, private readonly heights: Pair<number>, leastDepth = clamp(width * 0.53, 320, 400)) {
     const all = everyGrouping(model).flatMap((groups) => this.divide(groups));
     const rows = Math.max(...all.map((side) => Math.ceil(side.clients.length / perRow(side.width))));
-    this.depth = Math.max(clamp(width * 0.53, 320, 400), ...all.map((side) => seats(side, heights[0]).span + heights[0] + 2 * padding));
+    this.depth = Math.max(leastDepth, ...all.map((side) => seats(side, heights[0]).span + heights[0] + 2 * padding));
     this.height = this.depth + (rows > 0 ? gap - padding + rows * (heights[1] + padding) : 0);
 
     const sides = this.divide(groupsOf(model, model.present(), wall));
@@ -133,7 +133,7 @@ function seats({ servers, width, tile }: Side, height: number): { points: Point[
 }
 
 // curve goes from the edge of one box to that of another. Its control point is so many px beside the straight line.
-function curve(a: Box, b: Box, bend: number): Route {
+export function curve(a: Box, b: Box, bend: number): Route {
   const [[x0, y0], [x1, y1]] = [middleOf(a), middleOf(b)];
   const length = Math.hypot(x1 - x0, y1 - y0);
   const whole: Route = (t) => {
