@@ -19,7 +19,7 @@ export class Network {
   private readonly walls: Box[];
   private readonly labels: { texts: string[]; at: Point; look: string }[] = [];
 
-  constructor(private readonly model: Model, private readonly layout: Layout, private readonly pace: Pace) {
+  constructor(private readonly model: Model, private readonly layout: Layout, private readonly pace: Pace, private readonly hides?: RegExp) {
     this.taken = [...layout.boxes.values()].map((box) => grown(box, 5));
     this.walls = wallsOf(layout);
   }
@@ -80,7 +80,8 @@ export class Network {
     const candidates = [...all.slow.filter((j) => j < first)];
     for (let j = first; (all.record[j] ?? Infinity) <= record; j++) candidates.push(j);
     const { node, peer } = this.model.run.col;
-    const drawn = candidates.filter((j) => this.joins(node[all.record[j] as number], peer[all.record[j] as number]));
+    const wanted = candidates.filter((j) => !this.hides?.test(this.model.run.label(all.record[j] as number)));
+    const drawn = wanted.filter((j) => this.joins(node[all.record[j] as number], peer[all.record[j] as number]));
     return drawn.filter((j) => !all.end[j] || (all.end[j] as number) > record || ((all.lost[j] || all.from[j] === all.to[j]) && (all.to[j] as number) >= lostSince));
   }
 

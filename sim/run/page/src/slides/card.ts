@@ -12,13 +12,13 @@ export const mostLines = 3;
 const headHeight = 26;
 const lineHeight = 21;
 const inset = 6;
+const longestEntry = 7; // characters of a log entry that fit a card
 
 // Line has a text and its classes.
 type Line = [text: string, look: string];
 
-// important matches the classes of the lines that stay longest, and routine those that a slide never shows.
+// important matches the classes of the lines that stay longest.
 const important = /outvoted|holds|outcome|unsynced|erased|skewed|term|paint/;
-const routine = /^(disk|clock|countdown)$|asks/;
 
 export function cardHeight(lines: number): number { return headHeight + lines * lineHeight + 3; }
 
@@ -35,7 +35,7 @@ export class Card {
     const { tile, model, node } = this;
     tile.draw(model.state(node), false);
     const lines = [...tile.element.children].slice(1).map((x): Line => [x.textContent?.trim() ?? "", x.className]);
-    return [...this.operation(), ...lines.filter(([text, look]) => text && !routine.test(look)), ...this.entry()];
+    return [...this.operation(), ...lines.filter(([text, look]) => text && this.matters(look)), ...this.entry()];
   }
 
   draw({ boxes }: Layout): SVGElement | undefined {
@@ -59,6 +59,14 @@ export class Card {
       ...rows);
   }
 
+  // matters reports whether a line of the box is in question. Timers need a caption that names them, and disks need a crash.
+  private matters(look: string): boolean {
+    const { caption, run } = this.model;
+    if (look === "countdown") return /\btime(r|out)/i.test(caption.text);
+    if (look.startsWith("disk ")) return run.outages.length > 0;
+    return !["disk", "clock", "asks"].includes(look);
+  }
+
   // operation is a client's latest request and what has come back.
   private operation(): Line[] {
     const { run, view } = this.model;
@@ -74,6 +82,7 @@ export class Card {
     const log = items.find((x) => x.kind === Kind.Log);
     const last = items.find((x) => x.kind === Kind.Entry && x.name === log?.name && x.index === log.m);
     if (!log || !last || last.text === "no-op") return [];
-    return [[last.index <= log.n ? `${last.text} committed` : `${last.text} pending`, "paint"]];
+    const name = last.text.length <= longestEntry ? last.text : `entry ${last.index}`;
+    return [[name + (last.index <= log.n ? " committed" : " pending"), "paint"]];
   }
 }

@@ -21,6 +21,8 @@ const captionHeight = 58;
 const clusterHeight = 412;
 const footerBaseline = 488;
 const clientLines = 2;
+const captionWidth = inner - 14; // leaves room for the button that closes the presentation
+const heartbeat = /heartbeat/i; // these messages would fill every slide, so they appear only if the caption names them
 
 // Deck has a cursor of its own, so drawing a slide does not move the player.
 export class Deck {
@@ -28,16 +30,22 @@ export class Deck {
   readonly title: string;
   private readonly model: Model;
   private readonly cards: Card[];
+  private readonly needed: number; // the most lines of a server at any step, so that the cards keep their size
 
   // name tells a run from another one beside it.
   constructor(shown: View, private readonly pace: Pace, name: string | undefined, story = shown.story) {
     this.view = new View(shown.run);
     this.view.story = story;
-    this.view.step = shown.step;
-    this.view.seek(shown.cursor, shown.record);
-    this.title = name ?? shown.run.doc.title;
+    this.title = shown.run.doc.title + (name ? `, ${name}` : "");
     this.model = new Model(this.view, pace.unit);
     this.cards = this.model.nodes.map((node) => new Card(this.model, node));
+    const atSteps = (story?.steps ?? []).map((_, i) => {
+      this.view.go(i);
+      return this.serverLines();
+    });
+    this.view.step = shown.step;
+    this.view.seek(shown.cursor, shown.record);
+    this.needed = Math.max(this.serverLines(), ...atSteps);
   }
 
   // slides has a function that draws each step. A run without steps has one slide, of the cursor.
@@ -56,21 +64,24 @@ export class Deck {
     model.caption = captionOf(model);
     const layout = this.arrange();
     const top = captionHeight + Math.max(0, clusterHeight - layout.height) / 2;
+    const network = new Network(model, layout, this.pace, heartbeat.test(model.caption.text) ? undefined : heartbeat);
     const cluster = s("g", { class: "cluster", transform: `translate(${margin},${top})` },
-      ...new Network(model, layout, this.pace).draw(), ...this.cards.map((card) => card.draw(layout)));
+      ...network.draw(), ...this.cards.map((card) => card.draw(layout)));
     return s("svg", { class: "slide", viewBox: `0 0 ${width} ${height}`, width: pixelWidth, height: pixelHeight },
       s("rect", { width, height }), cluster, this.caption(), ...this.footer());
+  }
+
+  private serverLines(): number {
+    const { model } = this;
+    model.caption = captionOf(model);
+    return Math.max(0, ...this.cards.filter((card) => model.run.isServer(card.node)).map((card) => card.lines().length));
   }
 
   // arrange leaves out lines of the cards until the cluster fits, because the text must not get smaller.
   private arrange(): Layout {
     const { model } = this;
-    const heightsFor = (lines: number) => [true, false].map((server) => {
-      const needed = this.cards.filter((card) => model.run.isServer(card.node) === server).map((card) => card.lines().length);
-      return cardHeight(Math.min(lines, server ? Math.max(0, ...needed) : clientLines));
-    }) as Pair<number>;
     for (let lines = mostLines; lines > 0; lines--) {
-      const heights = heightsFor(lines);
+      const heights = [this.needed, clientLines].map((most) => cardHeight(Math.min(lines, most))) as Pair<number>;
       const ringDepth = clusterHeight - (model.nodes.length > model.run.doc.servers ? heights[1] + 32 : 0);
       const layout = fitsARing(model, inner) ? new Ring(model, model.wall(), inner, heights, ringDepth) : new Lines(model, model.wall(), inner, heights);
       if (layout.height <= clusterHeight) return layout;
@@ -81,9 +92,9 @@ export class Deck {
   // caption has two lines of large text, or three of small text.
   private caption(): SVGElement {
     const { text, wrong } = this.model.caption;
-    const size = [sizes.caption, sizes.normal].find((x) => wrap(text, inner / x).length <= 2) ?? sizes.small;
-    const [first, second, ...rest] = wrap(text, inner / size);
-    const lines = [first, second, rest.join(" ")].map((line, i) => line && label(line, margin, 3 + 1.15 * size * (i + 1), inner, size));
+    const size = [sizes.caption, sizes.normal].find((x) => wrap(text, captionWidth / x).length <= 2) ?? sizes.small;
+    const [first, second, ...rest] = wrap(text, captionWidth / size);
+    const lines = [first, second, rest.join(" ")].map((line, i) => line && label(line, margin, 3 + 1.15 * size * (i + 1), captionWidth, size));
     return s("g", { class: wrong ? "title wrong" : "title" }, ...lines);
   }
 
