@@ -86,7 +86,7 @@ func headline(v sim.Violation, ops []history.Op) string {
 		case strings.HasPrefix(v.Detail, "lost update: at the end"): // %c only reads
 			text = "an acknowledged update of %k is undone"
 		case anomaly == "lost update" && strings.Contains(v.Detail, ", but the stream was at version "): // nothing is overwritten
-			text = "lost update: %c appends to a stream without having read all its events"
+			text = "lost update: %c appends without reading the latest event"
 		case anomaly == "two holders" && len(ops) == 1:
 			text = "%c is granted a lock that is already held"
 		}

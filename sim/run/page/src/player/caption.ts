@@ -23,7 +23,9 @@ export function captionOf(model: Model): Caption {
   }
   if (!told) return { text: "", from: 0, to: 0 };
   const lead = told.impossible ? "✗ " : told.label ? `Step ${told.label}, ` : "";
-  const text = [`${lead}${reading(told.at_ns / 1000)} s`, told.text, changesOf(told) ?? told.effects ?? (!told.label && !told.impossible && told.note)].filter(Boolean).join(": ");
+  const effects = changesOf(told) ?? told.effects;
+  const note = !effects && !told.label && !told.impossible && told.note ? ` (${told.note})` : "";
+  const text = [`${lead}${reading(told.at_ns / 1000)} s`, told.text, effects].filter(Boolean).join(": ") + note;
   return { text, from: run.startOfEvent(told.record), to: run.endOfEvent(told.record), wrong: Boolean(told.impossible) };
 }
 

@@ -13,8 +13,9 @@ export interface Pace { scale: Scale; unit: number }
 // Label names a message or a failed link. Its texts get shorter, and the first that fits is written.
 interface Label { texts: string[]; at: Point; look: string; line: Point[] }
 
+export const heartbeat = /heartbeat/i;
 const mostMessages = 160;
-const clearance = 10; // px between a label and the lines that it does not name
+const clearance = 14; // px between a label and the lines that it does not name
 const lingers = 1.5; // units for which a loss stays visible
 
 export class Network {
@@ -23,7 +24,7 @@ export class Network {
   private readonly walls: Box[];
   private readonly labels: Label[] = [];
 
-  constructor(private readonly model: Model, private readonly layout: Layout, private readonly pace: Pace, private readonly hides?: RegExp) {
+  constructor(private readonly model: Model, private readonly layout: Layout, private readonly pace: Pace, private readonly hidesHeartbeats?: boolean) {
     this.taken = [...layout.boxes.values()].map((box) => grown(box, 5));
     this.walls = wallsOf(layout);
   }
@@ -84,22 +85,28 @@ export class Network {
     const candidates = [...all.slow.filter((j) => j < first)];
     for (let j = first; (all.record[j] ?? Infinity) <= record; j++) candidates.push(j);
     const { node, peer } = this.model.run.col;
-    const wanted = candidates.filter((j) => !this.hides?.test(this.model.run.label(all.record[j] as number)));
+    const wanted = candidates.filter((j) => !(this.hidesHeartbeats && this.isHeartbeat(j)));
     const drawn = wanted.filter((j) => this.joins(node[all.record[j] as number], peer[all.record[j] as number]));
     return drawn.filter((j) => !all.end[j] || (all.end[j] as number) > record || ((all.lost[j] || all.from[j] === all.to[j]) && (all.to[j] as number) >= lostSince));
   }
 
   // received draws the message that has caused the caption's event, in that instant, and those of its type that have arrived with it.
+  // Other heartbeats would only hide the one in question.
   private received(): void {
     const { run, view, caption: { from } } = this.model;
     if (run.kindOf(from) !== "deliver" || run.time(from) !== view.cursor) return;
-    for (let r = view.record, drawn = 0; r > 0 && run.time(r) === view.cursor && drawn < mostMessages; r--) {
-      if (run.kindOf(r) !== "deliver" || run.type(r) !== run.type(from) || !this.joins(run.col.node[r], run.col.peer[r])) continue;
+    const records = [from];
+    for (let r = view.record; r > 0 && run.time(r) === view.cursor && records.length < mostMessages; r--) {
+      if (r !== from && run.kindOf(r) === "deliver" && run.type(r) === run.type(from)) records.push(r);
+    }
+    for (const r of records) {
       const j = run.messages.end.indexOf(r);
-      if (j >= 0 && run.messages.from[j] !== view.cursor) this.message(j, "received");
-      drawn++;
+      if (j < 0 || run.messages.from[j] === view.cursor || !this.joins(run.col.node[r], run.col.peer[r])) continue;
+      if (r === from || !this.isHeartbeat(j)) this.message(j, "received");
     }
   }
+
+  private isHeartbeat(j: number): boolean { return heartbeat.test(this.model.run.label(this.model.run.messages.record[j] as number)); }
 
   private message(j: number, look = "message"): void {
     const { run, view } = this.model;
@@ -161,7 +168,7 @@ export class Network {
         const box = anchors.flatMap((p) => spotsAround(p, width)).find((b) => free(b) && isBeside(b));
         if (!box) continue;
         this.taken.push(box);
-        written.add(text.toLowerCase());
+        for (const same of [text, texts[0] as string]) written.add(same.toLowerCase());
         this.parts.push(s("rect", { ...box, rx: 4 }), s("text", { class: look, x: box.x + 4, y: box.y + 14 }, text));
         break;
       }

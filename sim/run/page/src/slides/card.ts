@@ -12,7 +12,7 @@ export const mostLines = 3;
 const headHeight = 26;
 const lineHeight = 21;
 const inset = 6;
-const longestEntry = 7; // characters of a log entry that fit a card
+const longestEntry = 6; // characters of a log entry that fit a card
 
 // Line has a text and its classes.
 type Line = [text: string, look: string];

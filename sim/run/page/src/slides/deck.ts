@@ -4,7 +4,7 @@ import { captionOf } from "../player/caption";
 import { type Layout, type Pair } from "../player/layout";
 import { Lines } from "../player/lines";
 import { Model } from "../player/model";
-import { Network, type Pace } from "../player/network";
+import { heartbeat, Network, type Pace } from "../player/network";
 import { fitsARing, Ring } from "../player/ring";
 import { sizes } from "../player/type";
 import { View } from "../view";
@@ -22,7 +22,6 @@ const clusterHeight = 412;
 const footerBaseline = 488;
 const clientLines = 2;
 const captionWidth = inner - 14; // leaves room for the button that closes the presentation
-const heartbeat = /heartbeat/i; // these messages would fill every slide, so they appear only if the caption names them
 
 // Deck has a cursor of its own, so drawing a slide does not move the player.
 export class Deck {
@@ -64,7 +63,7 @@ export class Deck {
     model.caption = captionOf(model);
     const layout = this.arrange();
     const top = captionHeight + Math.max(0, clusterHeight - layout.height) / 2;
-    const network = new Network(model, layout, this.pace, heartbeat.test(model.caption.text) ? undefined : heartbeat);
+    const network = new Network(model, layout, this.pace, !heartbeat.test(model.caption.text)); // they would fill every slide
     const cluster = s("g", { class: "cluster", transform: `translate(${margin},${top})` },
       ...network.draw(), ...this.cards.map((card) => card.draw(layout)));
     return s("svg", { class: "slide", viewBox: `0 0 ${width} ${height}`, width: pixelWidth, height: pixelHeight },

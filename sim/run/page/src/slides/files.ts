@@ -13,7 +13,7 @@ export function svgOf(slide: SVGElement): string {
   parts.forEach((part, i) => styles.forEach((name, j) => part.setAttribute(name, values[i]?.[j] ?? "")));
   for (const part of slide.querySelectorAll("[style]")) part.removeAttribute("style"); // the page's security policy forbids it in an image
   for (const tooltip of slide.querySelectorAll("title")) tooltip.remove();
-  return new XMLSerializer().serializeToString(slide);
+  return new XMLSerializer().serializeToString(slide).replace(/[\0-\x1f\ufffe\uffff]/g, " "); // XML forbids these characters
 }
 
 // paint draws a slide on a canvas, at a multiple of its size.

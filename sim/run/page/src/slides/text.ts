@@ -4,7 +4,7 @@ import { emsOf } from "../player/type";
 
 // label is one line of text that is at most as wide as room.
 export function label(text: string, x: number, y: number, room: number, size: number, look = ""): SVGElement {
-  const letters = [...text.replace(/[\0-\x1f\ufffe\uffff]/g, " ")].slice(0, 200); // XML forbids these characters
+  const letters = [...text].slice(0, 200);
   while (letters.length > 1 && emsOf(letters.join("")) * size > room) letters.splice(-2, 2, "…");
   const element = s("text", { x, y, class: look }, letters.join(""));
   element.style.fontSize = size + "px";
