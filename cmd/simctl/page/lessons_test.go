@@ -2,6 +2,7 @@ package page_test
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp"
@@ -23,7 +24,7 @@ func lessonRun(t *testing.T, name string, n int) page.Run {
 	l := all[slices.IndexFunc(all, func(l *lesson.Lesson) bool { return l.Name == name })]
 	shows := slices.DeleteFunc(l.Items(), func(item lesson.Item) bool {
 		show, ok := item.(lesson.Show)
-		return !ok || show.What[:4] != "stor" && show.What[:4] != "run "
+		return !ok || !strings.HasPrefix(show.What, "story") && !strings.HasPrefix(show.What, "run ")
 	})
 	session, err := l.Open(scenarios.All())
 	if err != nil {

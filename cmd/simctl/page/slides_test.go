@@ -75,6 +75,30 @@ func TestSlides(t *testing.T) {
 	}
 }
 
+// The slide has what the caption is about, and no other heartbeats.
+func TestSlideOfOneHeartbeat(t *testing.T) {
+	p := openPlayer(t, 1280, lessonRun(t, "split-brain", 3))
+	p.step("just in time")
+	p.present()
+	p.shows(2, ".slide title", "Heartbeat")
+	p.shows(1, ".slide .cluster > text", "dropped")
+	p.shows(4, ".slide .says", "waits for n1 245ms")
+	p.readable()
+}
+
+func TestSavedSVGKeepsMarkupAsText(t *testing.T) {
+	const markup = `</text><script>&amp;`
+	p := openPlayer(t, 1280, page.Run{Title: markup + "\x01", Result: recorded(t, "split-brain")})
+	ask[chromedp.Void](p, "%s", catchDownloads)
+	var drawing struct {
+		Texts []string `xml:"text"`
+	}
+	must(p, xml.Unmarshal(p.save("step as SVG", 1)[0].Data, &drawing))
+	if !strings.Contains(strings.Join(drawing.Texts, ""), markup) {
+		t.Errorf("the file has the texts %q, want %s in one", drawing.Texts, markup)
+	}
+}
+
 func savedFiles(p player) {
 	ask[chromedp.Void](p, "%s", catchDownloads)
 	svg := p.save("step as SVG", 1)[0]

@@ -185,7 +185,7 @@ function refusal(said: string): string[] | undefined {
 
 // spotsAround are the places for a label of a width beside a point, the nearest first.
 function spotsAround([x, y]: Point, width: number): Box[] {
-  return [10, 24].flatMap((far) => [-9, far, -18 - far].flatMap((down) => [far, -far - width, -width / 2].map((right) => ({ x: x + right, y: y + down, width, height: 18 }))));
+  return [10, 24].flatMap((far) => [-9, -4, -14, far, -18 - far].flatMap((down) => [far, -far - width, -width / 2].map((right) => ({ x: x + right, y: y + down, width, height: 18 }))));
 }
 
 // distance is from a box to the nearest of some points.
