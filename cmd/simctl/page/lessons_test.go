@@ -98,5 +98,5 @@ func TestLockNamesItsWaitAndShowsItsLease(t *testing.T) {
 	p := openPlayer(t, 1280, page.Run{Result: recorded(t, "lock-skew")})
 	p.seek(1000 * ms)
 	p.shows(3, ".operations p", "acquire(l1, wait 30s)")
-	p.shows(1, ".leases .countdown", "c1 believes: c1 holds l1")
+	p.shows(1, ".leases .countdown", "c2 believes: c2 holds l1, token 1 1.0s")
 }

@@ -1,6 +1,6 @@
-// What the tests of the player read from its elements.
+// What the tests of the player and its presentation read from their elements.
 window.probe = {
-  all: (selector) => [...document.querySelectorAll(".player " + selector)],
+  all: (selector) => [...document.querySelectorAll(":is(.player, .presenting) " + selector)],
   texts: (selector) => probe.all(selector).map((e) => e.textContent.trim()),
   control: (label) => probe.all(`[aria-label="${label}"]`)[0],
   now: () => Number(probe.control("cursor in seconds").value),
