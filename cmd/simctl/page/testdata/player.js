@@ -1,6 +1,6 @@
-// What the tests of the player read from its elements.
+// What the tests of the player and its presentation read from their elements.
 window.probe = {
-  all: (selector) => [...document.querySelectorAll(".player " + selector)],
+  all: (selector) => [...document.querySelectorAll(":is(.player, .presenting) " + selector)],
   texts: (selector) => probe.all(selector).map((e) => e.textContent.trim()),
   control: (label) => probe.all(`[aria-label="${label}"]`)[0],
   now: () => Number(probe.control("cursor in seconds").value),
@@ -31,6 +31,14 @@ window.probe = {
       ...boxes.filter(([, a]) => a.left < 0 || a.right > document.documentElement.clientWidth).map(([text]) => "outside: " + text),
       ...probe.all(".tile").filter((e) => e.scrollHeight > e.clientHeight).map((e) => "too low: " + e.textContent),
     ];
+  },
+
+  // nearestMessage is the title of the message whose line is nearest to a label.
+  nearestMessage(pattern) {
+    const b = probe.all(".cluster text").find((e) => pattern.test(e.textContent)).getBBox();
+    const gap = ({ x, y }) => Math.hypot(Math.max(b.x - x, 0, x - b.x - b.width), Math.max(b.y - y, 0, y - b.y - b.height));
+    const distance = (line) => Math.min(...Array.from({ length: 51 }, (_, i) => gap(line.getPointAtLength((line.getTotalLength() * i) / 50))));
+    return probe.all(".cluster .trail").sort((p, q) => distance(p) - distance(q))[0].parentNode.querySelector("title").textContent;
   },
 
   // cutOff lists the labels that are larger than their room. A glyph may reach a little beyond its line.
