@@ -189,7 +189,12 @@ func UnreadGrant(t *sim.Trace, waiting []sim.NodeID, end uint64) []Remark {
 // denial matches an answer that says no, although it is no error of its protocol.
 var denial = lazyregexp.New(`(?i)\b(false|no|not|denied|refused|rejected|busy|held|taken|conflict)\b|^\W*(nil|null|(integer\W+)?0)\W*$`)
 
-func isRefused(m *conns.Message) bool { return m.Failed() || denial.MatchString(m.Answer) }
+// consent matches an answer that says yes, whatever else it has.
+var consent = lazyregexp.New(`(?i)\b(ok|granted|acquired|success)\W{1,3}true\b`)
+
+func isRefused(m *conns.Message) bool {
+	return m.Failed() || denial.MatchString(m.Answer) && !consent.MatchString(m.Answer)
+}
 
 // lastGrant is the latest request for a lock that is like a refused one, and that the same server has answered otherwise
 // up to a record; nil if there is none.

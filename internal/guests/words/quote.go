@@ -99,12 +99,18 @@ func passages(text string, head, tail int, keep []string) (places [][2]int) {
 		outside := slices.ContainsFunc(words, func(w Word) bool { return has(w) && (w.At+len(w.Text) <= head || w.At >= tail) })
 		if i := slices.IndexFunc(words, has); i >= 0 && !outside && len(places) < mostPassages {
 			w := words[i]
-			places = append(places, [2]int{min(wordStart(text, w.At-context), w.At), closed(text, w.At+len(w.Text))})
+			places = append(places, [2]int{min(wordStart(text, w.At-context), w.At), withValue(text, closed(text, w.At+len(w.Text)))})
 		}
 	}
 	slices.SortFunc(places, func(a, b [2]int) int { return a[0] - b[0] })
 	return places
 }
+
+// shortValue matches the value of a key in a printed map.
+var shortValue = lazyregexp.New(`^:"?\w{1,16}\b"?`)
+
+// withValue is the place after a short value that begins at i, or else i.
+func withValue(text string, i int) int { return i + len(shortValue.FindString(text[i:])) }
 
 // closed is the place after the quotes and brackets that begin at i.
 func closed(text string, i int) int { return len(text) - len(strings.TrimLeft(text[i:], `"')]}`)) }

@@ -42,3 +42,10 @@ func TestShapeMasksNumbers(t *testing.T) {
 		}
 	}
 }
+
+func TestQuoteKeepsTheValueOfAKey(t *testing.T) {
+	others := strings.Repeat("c2.1:aborted ", 10)
+	if got := Quote("map["+others+"c1.3:committed "+others+"]", 60, "c1.3"); !strings.Contains(got, "c1.3:committed") {
+		t.Errorf("got %q, want c1.3 with its value", got)
+	}
+}

@@ -41,7 +41,7 @@ func (x *Explanation) told() (*story.Story, *run.Finding) {
 		return x.outline, x.finding
 	}
 	s := &story.Story{Property: x.Property, Headline: x.Headline, Detail: x.Detail, Tested: x.Tested, Waits: x.Waits, Cycle: x.Cycle, Meaning: x.Meaning}
-	guessed := strings.HasSuffix(x.Tested, "are a guess.") // such faults get no mark
+	guessed := strings.Contains(x.Tested, "are a guess.") // such faults get no mark
 	for _, step := range x.Steps {
 		s.Steps = append(s.Steps, story.Step{AtNS: step.AtNS, Record: step.Record, Text: step.Text, Note: step.Note,
 			Clocks: step.Clocks, Impossible: step.Impossible, Fault: step.Fault && !guessed})

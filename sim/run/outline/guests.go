@@ -12,6 +12,7 @@ import (
 	"distsim/internal/guests/follow"
 	"distsim/internal/guests/guesttrace"
 	"distsim/internal/guests/words"
+	"distsim/internal/lazyregexp"
 	"distsim/sim"
 	"distsim/sim/history"
 )
@@ -41,26 +42,34 @@ func (b *builder) addGuestRows() {
 	b.rows = b.withRestartsJoined()
 }
 
-// withoutRepeats tells each request and each answer of guests once. The steps are in order.
+// withoutRepeats tells each request once, and each answer that the audit has got. The steps are in order.
 func (b *builder) withoutRepeats(steps []story.Step) (once []story.Step) {
-	for i, s := range steps {
-		r := b.trace.At(s.Record)
-		repeats := func(earlier story.Step) bool {
-			if r.Kind == sim.KindReturn {
-				return earlier.Text == s.Text && earlier.Note == s.Note
-			}
-			isRequest := earlier.Record == r.Cause && b.trace.At(r.Cause).Kind == sim.KindDeliver && strings.Count(s.Note, "; ") <= 1
-			return isRequest || earlier.Note == s.Note && b.trace.At(earlier.Record).Node == r.Node
-		}
-		switch {
-		case r.Kind == sim.KindReturn && !b.isNamed(s) && slices.ContainsFunc(steps[:i], repeats):
+	for _, s := range steps {
+		isSame := func(other story.Step) bool { return other.Text == s.Text }
+		if strings.HasPrefix(s.Text, "audit ") && !b.isNamed(s) && (isSame(b.end()) || slices.ContainsFunc(once, isSame)) {
 			continue
-		case r.Kind == sim.KindLog && strings.HasPrefix(s.Note, "on ") && slices.ContainsFunc(steps[:i], repeats):
+		}
+		if slices.ContainsFunc(once, func(earlier story.Step) bool { return b.tellsRequestOf(earlier, s) }) {
 			s.Note = ""
 		}
 		once = append(once, s)
 	}
 	return once
+}
+
+// timedRequest matches a note that no other request with the same text can have.
+var timedRequest = lazyregexp.New(`\b(sent|arrives) at \d`)
+
+// tellsRequestOf reports whether an earlier step has the request that the note of a log line names, and no other remark is in that note.
+func (b *builder) tellsRequestOf(earlier, line story.Step) bool {
+	first, second := b.trace.At(earlier.Record), b.trace.At(line.Record)
+	if second.Kind != sim.KindLog || first.Node != second.Node || !strings.HasPrefix(line.Note, "on ") {
+		return false
+	}
+	if first.Kind == sim.KindLog {
+		return earlier.Note == line.Note && (first.Cause == second.Cause || timedRequest.MatchString(line.Note))
+	}
+	return first.Seq == second.Cause && strings.Contains(earlier.Text, " receives from ") && strings.Count(line.Note, "; ") <= 1
 }
 
 // withoutOtherItems leaves out the hints of a stall that are about other keys or IDs than that of the violation.

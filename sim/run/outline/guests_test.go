@@ -47,3 +47,33 @@ func TestHintsAboutOtherItems(t *testing.T) {
 		}
 	}
 }
+
+func TestARequestIsToldOnce(t *testing.T) {
+	const charge, late = "on charge from c1; the reply arrives: ok", "on charge from c1; the reply arrives at 0.900s: ok"
+	deliver, log := sim.Core{Kind: sim.KindDeliver}, sim.Core{Kind: sim.KindLog}
+	for _, c := range []struct {
+		name           string
+		first          sim.Core
+		text, note     string // of the first step
+		cause          uint64 // of the log line
+		lineNote, want string
+	}{
+		{"the request has a row", deliver, "n1 receives from c1: charge", "", 2, charge, ""},
+		{"that row tells something else", deliver, "n1 takes over as leader", "", 2, charge, charge},
+		{"the line has a further remark", deliver, "n1 receives from c1: charge", "", 2, charge + "; not synced", charge + "; not synced"},
+		{"a line of the same step", log, "n1 logs: begun", charge, 1, charge, ""},
+		{"a line of a retry", log, "n1 logs: charged", charge, 2, charge, charge},
+		{"a line of a request with the same times", log, "n1 logs: begun", late, 2, late, ""},
+	} {
+		records := []sim.Record{{Core: deliver}, {Core: c.first}, {Core: log}}
+		for i := range records {
+			records[i].Seq = uint64(i + 1)
+		}
+		records[1].Cause, records[2].Cause = 1, c.cause
+		b := &builder{trace: sim.TraceOf(&sim.Trace{Len: 3}, records)}
+		steps := b.withoutRepeats([]story.Step{{Record: 2, Text: c.text, Note: c.note}, {Record: 3, Text: "n1 logs: charged", Note: c.lineNote}})
+		if len(steps) != 2 || steps[1].Note != c.want {
+			t.Errorf("%s: got %+v, want the note %q", c.name, steps, c.want)
+		}
+	}
+}

@@ -21,7 +21,7 @@ import (
 type Fix struct {
 	*certify.Certificate
 	Against  *Baseline `json:"against,omitempty"`
-	Original *Original `json:"original,omitempty"` // nil unless the plan is a shrunk one
+	Original *Original `json:"original,omitzero"` // nil unless the plan is a shrunk one
 
 	OutOfTime bool `json:"out_of_time,omitempty"` // the budget has ended the runs
 }

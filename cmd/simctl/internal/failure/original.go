@@ -33,6 +33,9 @@ const (
 	OriginalNotRun       = "not run"
 )
 
+// IsZero leaves an original that has not run out of JSON, where "passes": false would read as a failure.
+func (o *Original) IsZero() bool { return o == nil || o.Run == nil }
+
 // Objects reports whether its run rules out the verdict "fixed".
 func (o *Original) Objects() bool {
 	return o.Outcome == OriginalFails || o.Run != nil && o.Outcome != OriginalPasses && !o.Known

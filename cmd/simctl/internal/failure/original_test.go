@@ -1,9 +1,11 @@
 package failure
 
 import (
+	"encoding/json"
 	"errors"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"distsim/checker"
@@ -41,6 +43,9 @@ func TestOnlyAnOriginalThatPassesOrIsKnownLeavesAFix(t *testing.T) {
 		}
 		f := Fix{Certificate: &certify.Certificate{Verdict: certify.Fixed}}
 		f.addOriginal(o)
+		if text, err := json.Marshal(f); err != nil || strings.Contains(string(text), `"original"`) != (c.run != nil) {
+			t.Errorf("case %d: got %s and %v, want the original only if it has run", i, text, err)
+		}
 		if f.Original.Outcome != c.outcome || (f.Verdict == certify.Fixed) != c.fixed {
 			t.Errorf("case %d: got %q and the verdict %v, want %q and fixed: %t", i, o.Outcome, f.Verdict, c.outcome, c.fixed)
 		}

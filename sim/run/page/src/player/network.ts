@@ -162,7 +162,7 @@ export class Network {
         const others = this.labels.filter((other) => !other.texts.includes(text));
         const isBeside = (b: Box) => {
           const own = Math.max(clearance, distance(b, [at, ...line]));
-          return others.every((other) => distance(b, other.line) > own);
+          return line.length === 0 || others.every((other) => distance(b, other.line) > own);
         };
         const anchors = [at, ...line.filter((_, i) => i % 4 === 0 && i > 0).reverse()];
         const box = anchors.flatMap((p) => spotsAround(p, width)).find((b) => free(b) && isBeside(b));
