@@ -85,7 +85,6 @@ func (p *codePackage) assigned() (found string) {
 
 // isVariable reports whether a name stands for a package variable. The parser has resolved the names that their own file declares.
 func (p *codePackage) isVariable(file *ast.File, name *ast.Ident) bool {
-	//lint:ignore SA1019 the targets of assignments are resolved correctly without types
 	isLocal := name.Obj != nil && name.Obj != file.Scope.Lookup(name.Name)
 	return !isLocal && slices.Contains(p.variables, name.Name)
 }

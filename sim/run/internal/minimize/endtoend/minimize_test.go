@@ -1,3 +1,4 @@
+// These tests use packages that import minimize. Next to its internal tests, they would make go test compile those a second time.
 package minimize_test
 
 import (

@@ -1,3 +1,4 @@
+// These tests use packages that import outline. Next to its internal tests, they would make go test compile those a second time.
 package outline_test
 
 import (
