@@ -328,7 +328,7 @@ var notes = []claim{
 			}) != nil
 		})
 	}),
-	says(`after NODE got (.*)$`, func(o *oracle, r *sim.Record, m []string) bool {
+	says(`after NODE got (.*?)(?:; n\d+ has .*)?$`, func(o *oracle, r *sim.Record, m []string) bool {
 		return o.find(func(x *sim.Record) bool { return x.Seq < r.Seq && x.Node.String() == m[1] && answered(x, m[2]) }) != nil
 	}),
 	says(`^never completes$`, func(o *oracle, r *sim.Record, _ []string) bool { return o.answer(r) == nil }),

@@ -137,8 +137,11 @@ func (o *oracle) summary(s *summary) {
 
 var quoted = regexp.MustCompile(`"[^"]+"|\(\d+\)`)
 
+// withBareWaits spells the wait of an acquire as the trace does.
+func withBareWaits(text string) string { return strings.ReplaceAll(text, ", wait ", ",") }
+
 func (o *oracle) headline(s *summary, f *run.Finding) {
-	o.require(s.Detail == f.Detail, "the detail is not the checker's")
+	o.require(withBareWaits(s.Detail) == withBareWaits(f.Detail), "the detail is not the checker's")
 	if f.Property == "panic" && len(f.Nodes) > 0 {
 		o.require(strings.HasPrefix(s.Headline, f.Nodes[0].String()+" "), "does not name %v, which panicked", f.Nodes[0])
 	}

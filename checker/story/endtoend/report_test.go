@@ -156,7 +156,7 @@ func (o *oracle) rows(d *report) {
 		if r.Kind == sim.KindDeliver || r.Kind == sim.KindMiss { // which show the text of the send
 			want.text = ""
 		}
-		if got.text != want.text && quotes(got.text, want.text) {
+		if got.text != want.text && (withBareWaits(got.text) == want.text || quotes(withBareWaits(got.text), want.text)) {
 			want.text = got.text
 		}
 		if got != want || r.Seq != uint64(i+1) || r.Kind == sim.KindSend && leak.MatchString(got.text) {

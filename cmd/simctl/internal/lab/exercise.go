@@ -9,10 +9,10 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
+	"distsim/internal/lazyregexp"
 	"distsim/sim/input/limited"
 )
 
@@ -38,7 +38,7 @@ func IsHandedOut(entry fs.DirEntry) bool {
 	return !entry.IsDir() && !strings.HasPrefix(entry.Name(), ".") && !slices.Contains(withheld, entry.Name())
 }
 
-var notInModulePath = regexp.MustCompile(`[^A-Za-z0-9_]+`)
+var notInModulePath = lazyregexp.New(`[^A-Za-z0-9_]+`)
 
 // Load reads a teacher's exercise, which must have a task, a skeleton and a test.
 func Load(dir string) (*Exercise, error) {

@@ -10,7 +10,6 @@ import (
 	"os/exec"
 	"path"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -18,6 +17,7 @@ import (
 	"distsim/cmd/simctl/internal/lab/watch"
 	"distsim/cmd/simctl/internal/sources"
 	"distsim/internal/child"
+	"distsim/internal/lazyregexp"
 )
 
 // DefaultTimeout is how long the tests of one submission may run.
@@ -142,7 +142,7 @@ func (g *Grader) moduleFiles(ctx context.Context, e *Exercise) (map[string][]byt
 	return maps.Clone(files), nil
 }
 
-var compilerError = regexp.MustCompile(`(?m)^[^#\s].*`)
+var compilerError = lazyregexp.New(`(?m)^[^#\s].*`)
 
 func notCompiled(out string) Result {
 	return Result{Verdict: NotCompiled, Reason: compilerError.FindString(out), Details: strings.TrimSpace(out)}

@@ -4,12 +4,12 @@ import (
 	"bytes"
 	"cmp"
 	"fmt"
-	"regexp"
 	"strconv"
 	"strings"
 
 	"distsim/cmd/simctl/internal/lab/watch"
 	"distsim/internal/checking/witness"
+	"distsim/internal/lazyregexp"
 )
 
 // Bounds on what is kept of a test's output. A student's own prints can be endless.
@@ -19,17 +19,17 @@ const (
 )
 
 var (
-	passedLine  = regexp.MustCompile(`simtest: \S+: PASS, .* in (?:seed |seeds 1-)(\d+)$`)
-	failedLine  = regexp.MustCompile(`simtest: \S+: FAIL \(see above\) after (?:seed |seeds 1-)(\d+)`)
-	summaryLine = regexp.MustCompile(`simtest: \S+: (PASS|FAIL)`)
-	messageLine = regexp.MustCompile(`^\s+\w+\.go:\d+: (?:simtest: )?(.+)`)
-	crashLine   = regexp.MustCompile(`^(panic|fatal error): .+`)
-	planLine    = regexp.MustCompile(`^\s*replay: .*SIM_PLAN='?([^' ]+)`)
+	passedLine  = lazyregexp.New(`simtest: \S+: PASS, .* in (?:seed |seeds 1-)(\d+)$`)
+	failedLine  = lazyregexp.New(`simtest: \S+: FAIL \(see above\) after (?:seed |seeds 1-)(\d+)`)
+	summaryLine = lazyregexp.New(`simtest: \S+: (PASS|FAIL)`)
+	messageLine = lazyregexp.New(`^\s+\w+\.go:\d+: (?:simtest: )?(.+)`)
+	crashLine   = lazyregexp.New(`^(panic|fatal error): .+`)
+	planLine    = lazyregexp.New(`^\s*replay: .*SIM_PLAN='?([^' ]+)`)
 
-	refusedMemory = regexp.MustCompile(`^fatal error: .*(out of memory|cannot allocate memory)`)
+	refusedMemory = lazyregexp.New(`^fatal error: .*(out of memory|cannot allocate memory)`)
 
 	// authorsAdvice is a clause about the settings of a test, which a student must not change.
-	authorsAdvice = regexp.MustCompile(`(^\s*|; )[^;]*\b(Config|cfg)\.[A-Z][^;]*$`)
+	authorsAdvice = lazyregexp.New(`(^\s*|; )[^;]*\b(Config|cfg)\.[A-Z][^;]*$`)
 )
 
 // Output reads what the tests of a submission print, line by line.
@@ -103,7 +103,7 @@ func (o *Output) readFailure(line string) {
 	}
 }
 
-func submatch(pattern *regexp.Regexp, line string) string {
+func submatch(pattern lazyregexp.Regexp, line string) string {
 	if found := pattern.FindStringSubmatch(line); found != nil {
 		return found[1]
 	}
@@ -139,10 +139,10 @@ func (o *Output) Result(passed bool, seeds int) Result {
 }
 
 var (
-	headline    = regexp.MustCompile(`^(.+?)…? (\([\w-]+\))$`)
-	fatalStep   = regexp.MustCompile(`✗ +\d+ +[\d.]+s +(.*(?:\n {20,}\S.*)*)`) // of an outline, with the lines that it wraps to
-	lastMessage = regexp.MustCompile(` \(\w+ receives from .*`)
-	bareHead    = regexp.MustCompile(` violated( at \S+)?, seed \d+$`)
+	headline    = lazyregexp.New(`^(.+?)…? (\([\w-]+\))$`)
+	fatalStep   = lazyregexp.New(`✗ +\d+ +[\d.]+s +(.*(?:\n {20,}\S.*)*)`) // of an outline, with the lines that it wraps to
+	lastMessage = lazyregexp.New(` \(\w+ receives from .*`)
+	bareHead    = lazyregexp.New(` violated( at \S+)?, seed \d+$`)
 )
 
 // completed is the first message of a failure with the cause, which a headline may have cut off or left to the next line.

@@ -11,14 +11,14 @@ import (
 	"os"
 	"path"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
+	"distsim/internal/lazyregexp"
 	"distsim/sim/input/limited"
 )
 
-var moduleLine = regexp.MustCompile(`(?m)^module[ \t]+"?([\w.~/-]+)"?`)
+var moduleLine = lazyregexp.New(`(?m)^module[ \t]+"?([\w.~/-]+)"?`)
 
 // ModuleOf is the path of the module in a folder, or "".
 func ModuleOf(dir string) string {
