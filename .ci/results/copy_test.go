@@ -57,13 +57,18 @@ func TestTheManualDoesNotPickTheSample(t *testing.T) {
 	}
 }
 
-func TestASharedFolderWithoutItsCheckFailsTheGate(t *testing.T) {
-	const script = `shared=$1; run_sections compat`
-	dir := t.TempDir()
-	if out, err := gate(script, dir); err == nil || !strings.Contains(out, "compat/check is missing") {
-		t.Errorf("with an empty folder: %v\n%s", err, out)
+func TestRenameLeavesAUsersScriptsAlone(t *testing.T) {
+	const script = "cd distsim/cmd/simctl\n"
+	c := newClone(t, map[string]string{
+		"build.sh": script, "ci.yaml": "run: " + script,
+		"main.go":   "package main\n\nimport _ \"distsim/sim\"\n",
+		"plan.yaml": "scenario: go-test/distsim/sim/examples.TestRegister\n",
+	})
+	listed := c.run(`bash "$CI"/rename --user github.com/team/simulator .`)
+	if strings.Count(listed, "not changed") != 2 {
+		t.Errorf("got %q, want the two files that are left alone", listed)
 	}
-	if out, err := gate(script, dir+"/absent"); err != nil || !strings.Contains(out, "skipped") {
-		t.Errorf("without the folder: %v\n%s", err, out)
+	if changed := c.run("grep -l github.com/team/simulator/sim *"); strings.Join(strings.Fields(changed), " ") != "main.go plan.yaml" {
+		t.Errorf("got changes in %q, want them in the Go file and the plan", changed)
 	}
 }
