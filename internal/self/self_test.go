@@ -22,6 +22,16 @@ func TestModuleIsThatOfGoMod(t *testing.T) {
 	}
 }
 
+func TestTheChangelogBeginsWithTheVersion(t *testing.T) {
+	text, err := os.ReadFile(root + "/CHANGELOG.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if first := regexp.MustCompile(`(?m)^## (\S+)`).FindSubmatch(text); first == nil || string(first[1]) != Version {
+		t.Errorf("the first release in the changelog is %q, want %s", first, Version)
+	}
+}
+
 // Outside imports and tests, a path that is spelled out would go stale without failing anything.
 func TestNoOtherCodeSpellsThePath(t *testing.T) {
 	err := filepath.WalkDir(root, func(name string, entry fs.DirEntry, err error) error {

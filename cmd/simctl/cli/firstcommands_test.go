@@ -11,6 +11,7 @@ import (
 	"strings"
 	"testing"
 
+	"distsim/internal/self"
 	"distsim/internal/testlevel"
 	"distsim/scenarios"
 	"distsim/sim/simtest/sweep"
@@ -120,6 +121,9 @@ func TestSlipsNameTheRightForm(t *testing.T) {
 func TestVersionFlag(t *testing.T) {
 	if got, want := simctl(t, "--version"), simctl(t, "version"); got != want {
 		t.Errorf("got %+v, want %+v", got, want)
+	}
+	if got := simctl(t, "version").stdout; !strings.HasPrefix(got, "version   "+self.Version+"\n") {
+		t.Errorf("got %q, want the version %s first", got, self.Version)
 	}
 }
 

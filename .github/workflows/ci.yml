@@ -1,0 +1,48 @@
+# This workflow passes actionlint, but has not run on GitHub yet.
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ${{ github.workflow }}-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
+jobs:
+  gate:
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    container:
+      # As root on Debian, the gate installs the programs that it needs.
+      image: golang:1.26-bookworm
+      options: --init --cap-add SYS_PTRACE
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          fetch-depth: 0 # the API is compared with the commits of the releases
+          persist-credentials: false
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: apt-get update && apt-get install -y --no-install-recommends nodejs npm
+      - run: bash .ci/run
+
+  # Guests run only on Linux. The quick tests of everything else need only Go.
+  portable:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [macos-latest, windows-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-go@v7
+        with:
+          go-version-file: go.mod
+      - run: go test ./...
