@@ -68,6 +68,9 @@ func run(wanted []string, checking, updating bool, rounds int) error {
 	if checking {
 		return check(os.Stdout, m, picked)
 	}
+	if updating { // a record has today's figures, and compares no builds of ours
+		picked = slices.DeleteFunc(picked, func(s section) bool { return s.name == "release" })
+	}
 	measured, err := printTables(os.Stdout, m, picked)
 	if err != nil || !updating {
 		return err
