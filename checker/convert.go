@@ -11,9 +11,9 @@ import (
 	"distsim/sim/history"
 )
 
-// ToPorcupine converts a history to Porcupine's operations. Times are sequence numbers, ClientId numbers the
-// processes from 0, and Metadata is the [history.ID]. Failed operations are left out. One of unknown outcome
-// has a nil Output, and returns at math.MaxInt64.
+// ToPorcupine converts a history to Porcupine's operations, and leaves out the failed ones. Call and Return are the
+// sequence numbers of the history, ClientId numbers the client processes from 0, and Metadata is the [history.ID]. An
+// operation of unknown outcome has a nil Output, and returns at math.MaxInt64.
 func ToPorcupine(h []history.Op) []porcupine.Operation {
 	clients := visualize.Rows(h)
 	list := make([]porcupine.Operation, 0, len(h))
@@ -31,8 +31,8 @@ func ToPorcupine(h []history.Op) []porcupine.Operation {
 	return list
 }
 
-// FromPorcupine converts Porcupine's operations to a history, by invocation. An operation with a nil Output
-// that returns at math.MaxInt64 has an unknown outcome, and all others are OK.
+// FromPorcupine converts Porcupine's operations to a history, sorted by invocation. An operation with a nil
+// Output that returns at math.MaxInt64 has an unknown outcome, and all others are OK.
 //
 // Only the order of times is kept. As in Porcupine, operations that overlap or touch are concurrent, even with
 // one ClientId. An operation is named by its Metadata if that is a [history.ID]; otherwise ClientId 0 is c1.

@@ -14,14 +14,14 @@ import (
 	"distsim/sim/history"
 )
 
-// Porcupine is [Linearizable] for a Porcupine model. For a NondeterministicModel, pass its ToModel().
+// Porcupine is like [Linearizable], for a Porcupine model. For a NondeterministicModel, pass its ToModel().
 // The model never sees a failed operation. A panic in one of its functions is an error.
 //
 // An operation of unknown outcome takes effect at any time after its invocation, or never. Step gets the argument
 // unknown as its output. Pass [history.Unknown], which no operation returns; for that output, Step must return true and
 // the state after the operation. The package's documentation covers other values, and nil, which is the default.
 //
-// The operations of a violation have their outputs as text if the model has DescribeOperation.
+// If the model has DescribeOperation, the operations that a violation lists have text in place of their outputs.
 func Porcupine(h []history.Op, model porcupine.Model, budget Budget, unknown ...any) (results []Result, err error) {
 	switch {
 	case model.Init == nil || model.Step == nil && model.StepContext == nil:

@@ -6,18 +6,18 @@ import (
 	"time"
 )
 
-// Bounds say which faults a test can have, where that is less than its [Model] accepts in a plan. Plans
-// that are derived from a failing one stay within them, so that they fail for the same reason. The
-// zero Bounds allow everything.
+// Bounds restricts the faults of a test further than its [Model] does. Plans that are derived from a failing plan, as
+// in shrinking, stay within the Bounds so that they fail for the same reason. The zero Bounds allows everything.
 type Bounds struct {
-	// Script says that no model covers the faults. Some may be dropped, and the others stay as they are.
+	// Script is true if the faults come from a script and not from a model. A derived plan may then drop faults, but
+	// not change them.
 	Script bool
 
-	// Least is how long generated faults last at least, for the kinds that have such a bound.
+	// Least is the minimum duration of a generated fault, for each kind that has one.
 	Least map[Kind]time.Duration
 }
 
-// Bounds are those of the faults that the model generates.
+// Bounds returns the bounds of the faults that the model generates.
 func (m Model) Bounds() Bounds {
 	least, _ := m.lengths()
 	if least == 0 || m.Scenes && m.Least == 0 {
@@ -39,8 +39,8 @@ func (m Model) inScenes(k Kind) bool {
 		slices.ContainsFunc(situations, func(s situation) bool { return s.kind == k && s.possible(m) }))
 }
 
-// Check says how faults that were derived from the original ones leave the bounds, or nil. A kind may be as
-// short as the original has it.
+// Check returns an error if the derived faults are outside the bounds. A fault may be shorter than Least if an original
+// fault of its kind is as short.
 func (b Bounds) Check(derived, original []Entry) error {
 	if b.Script {
 		return scripted(derived, original)
@@ -53,8 +53,8 @@ func (b Bounds) Check(derived, original []Entry) error {
 	return nil
 }
 
-// Clamp returns derived faults within the bounds: those that are too short are lengthened, and a changed
-// script gives way to the original. It does not modify its arguments.
+// Clamp returns the derived faults, adjusted to fit the bounds. It lengthens faults that are too short, and replaces a
+// changed script with the original. It does not modify its arguments.
 func (b Bounds) Clamp(derived, original []Entry) []Entry {
 	switch {
 	case b.Check(derived, original) == nil:

@@ -11,20 +11,21 @@ import (
 	"distsim/sim"
 )
 
-// Connection selects a TCP connection between guests: that of the next matching packet with new data that would
-// arrive while the fault is active. The packet may be in flight when the fault begins.
+// Connection selects a TCP connection between guests by one of its packets. That is the first matching packet with new
+// data that would arrive while the fault is active. The packet may be in flight when the fault begins.
 type Connection struct {
-	From, To []sim.NodeID // the direction of the packet; nil: any node
-	Type     string       // the protocol and the server's port, such as tcp:5432; "": any
-	Contains string       // what the packet's payload must contain, ignoring ASCII case, such as COMMIT; "": anything
+	From, To []sim.NodeID // the sender and receiver of the packet; nil means any node
+	Type     string       // the protocol and the server's port, such as tcp:5432; empty means any
+	Contains string       // text that the payload must contain, such as COMMIT, ignoring ASCII case
 	Skip     int64        // how many matching packets pass first
 
-	// Request, in place of Contains, selects a request that is sent while the fault is active. It is a name as the fault
-	// matrix shows it, with ? for values, or the beginning of one followed by "…".
+	// Request is an alternative to Contains. It selects a request that is sent while the fault is active, by the name
+	// that a test's fault matrix shows for it. That name is the request's text with ? in place of values. A prefix of a
+	// name followed by "…" also matches.
 	Request string
-	Except  []string // names or beginnings that Request does not select after all
-	During  string   // "call": only while the servers work on a client's request; "background": only otherwise; "": at any time
-	Reply   bool     // the fault takes the first packet of the reply; From and To stay the direction of the request
+	Except  []string // names or prefixes to exclude from Request
+	During  string   // "call" matches only while servers work on a client's request, and "background" only at other times
+	Reply   bool     // selects the first packet of the reply; From and To still describe the request
 }
 
 func (c *Connection) fields(v Fields) {
@@ -98,7 +99,7 @@ func (c Connection) intercept(s *Stage, t guests.Treatment, all bool, took func(
 	return s.World.Internals().Intercept(rule)
 }
 
-// retell makes the account of a fault name what it has taken.
+// retell adds the affected connection to the description of a fault.
 func (c Connection) retell(struck *sim.Struck, t guests.Treatment, taken guests.Taken) {
 	from, to := sim.NodeID(taken.From), sim.NodeID(taken.To)
 	struck.Nodes = slices.Compact(sorted(append(struck.Nodes, from, to)))

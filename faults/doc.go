@@ -1,31 +1,41 @@
-// Package faults strikes a simulated world: partitions, losses, crashes, pauses
-// and clock errors as values that print as a plan writes them.
+// Package faults injects partitions, message loss, crashes, pauses, and disk and clock errors into a simulated world.
+// Most tests take their faults from [distsim/sim/simtest.Standard]. To choose your own, start with these names:
+//
+//   - [Model] says which kinds of faults a system must tolerate, and within which limits. Each seed generates its own
+//     faults from it. Assign it to simtest.Config.Faults.
+//   - [Entry] is one fault, such as a [Crash], with its time and duration. List entries in simtest.Config.Script to
+//     have the same faults in every run.
+//
+// docs/faults.md describes every kind of fault. Without simtest, [Install] schedules entries in a world:
 //
 //	installed, err := faults.Install(w, []faults.Entry{
 //		{Fault: faults.Isolate{Target: faults.Aim(faults.Leader)}, At: sim.Time(time.Second), For: 800 * time.Millisecond},
 //		{Fault: faults.Crash{Target: faults.On(sim.Server(3))}, At: sim.Time(2 * time.Second)},
 //	})
 //	w.RunUntil(sim.Time(10 * time.Second))
-//	installed.HealAll()          // the chaos is over: what is down starts, what is cut joins
-//	plan.Faults = installed.Resolved() // the same faults, saying whom they hit
+//	installed.HealAll()          // crashed nodes restart, and partitions heal
+//	plan.Faults = installed.Resolved() // the same faults, with the nodes that they hit
 //
-// What holds: faults may overlap in any way, and each ends only what it began; a
-// fault whose target does not exist is skipped and recorded as skipped; a plan
-// whose symbolic targets say whom they hit replays exactly. Limits: faults act
-// between steps, or before an effect of a step that `after:` names; they see
-// roles and terms only through a node's View.
+// Faults may overlap in any way, and healing one does not heal another. A fault whose target does not exist is skipped,
+// and recorded as skipped. A plan that records which node each target such as [Leader] stood for replays exactly.
+// Faults act between steps, or before an action within a step that `after:` names. They see roles and terms only
+// through a node's View.
 //
 // Package planfile reads and writes plans as YAML, and package shrink reduces failing plans.
 //
 // # Planners
 //
-// [Generate] lets the seed choose the timed planner, scenes or patterns, within a [Model].
-// Their shares are the constants in planner_style.go. Under simtest.Standard, handlers on several servers take a row of the table in
-// internal/planning/schedule instead (planner_rows.go), which also has overlapping patterns (planner_mixed.go) and scenes with a lagging server (planner_lagging.go).
-// If the model allows no pattern, the other two planners get those seeds, and if it allows no scene, the timed one does.
+// A planner generates the faults of a run from its seed, within a [Model]. You need this section only to understand or
+// change how that is done.
 //
-// The timed planner, [Draw], chooses faults before the run, at random times. In some runs a nemesis adds faults that
-// aim at roles and moments, such as a crash during a sync.
+// In [Generate], the seed chooses the timed planner, the scenes planner or the patterns planner (planner_style.go). If
+// the model allows no pattern, the other two planners get those seeds. If it allows no scene, the timed planner does.
+// Under simtest.Standard, a test with several servers that are handlers takes the planner of each seed from the table
+// in internal/planning/schedule (planner_rows.go). That table also has overlapping patterns (planner_mixed.go), and
+// scenes in which one server lags behind (planner_lagging.go).
+//
+// The timed planner, [Draw], chooses faults before the run, at random times. In some runs it adds faults that aim at a
+// role or at a critical moment, such as a crash during a sync.
 //
 // The scenes planner (planner_scenes.go, planner_situation.go) chooses them during the run. A scene is a short situation, such as "the
 // leader is cut off", that ends after some steps of servers. In each scene:
@@ -36,25 +46,29 @@
 //     servers never talk to each other, any number of them is cut off from some clients instead.
 //   - Single messages may be held for several scenes, and the clocks of the two sides may drift apart.
 //
-// The seed chooses how likely each of these is. Some of these runs also have timed faults that put no server out of
-// reach, such as loss. No scene has an upgrade or a disk error: those are always timed faults.
+// The seed chooses how likely each of these is. Some of these runs also have timed faults that leave all servers
+// reachable, such as message loss. Upgrades and disk errors are always timed faults, and never part of a scene.
 //
-// Rounds (planner_rounds.go) are scenes that omit or repeat single types of messages between servers. [Model.RoundMode] says
-// whether some seeds play them.
+// A round (planner_rounds.go) is a scene that drops or repeats the messages of single types between servers.
+// [Model.RoundMode] says whether some seeds have rounds.
 //
-// The patterns planner (planner_patterns.go) repeats one or two small patterns of faults throughout a run. Each repetition
-// follows a step of a node, and a rare kind of step is chosen more often. A dense pattern (planner_dense.go) takes the place
-// of those, and injects one mild fault many times.
+// The patterns planner (planner_patterns.go) repeats one or two short series of faults throughout a run. Each
+// repetition begins right after a step of a node, and the planner prefers rare kinds of steps. Some runs instead inject
+// one mild fault many times (planner_dense.go).
 //
-// A sequence (planner_sequence.go) plays faults on replicas in a fixed order, and waits for progress between them. A script (planner_script.go)
-// also waits for elections (planner_cluster.go), to stage the known hard cases of leaders (planner_elections.go) and leases (planner_leases.go).
+// A sequence (planner_sequence.go) injects faults into replicas in a fixed order, and waits for progress between them.
+// A script (planner_script.go) also waits for elections (planner_cluster.go). Scripts set up the known hard cases of
+// leader election (planner_elections.go) and of leases (planner_leases.go).
 //
-// The episodes planner (planner_episodes.go) aims a fault at one kind of request, and waits for the service to recover before
-// the next. Package run uses it instead of Generate for some seeds of a service, and for the cells of a fault matrix (planner_cells.go).
+// The episodes planner (planner_episodes.go) aims a fault at one kind of request, and waits for the service to recover
+// before it injects the next. Package run uses it instead of Generate for some seeds of a service. It also uses it for
+// the fault matrix, which tries single faults at each request and server (planner_cells.go).
 //
-// Guests that talk over TCP have few seeds, so the table in internal/planning/schedule gives each a theme (planner_themes.go). They also take in turn the
-// kinds that a test has added and no theme plays (planner_added.go). In a world with guests, all planners also generate stalls
-// (planner_stall_draw.go). Restarts have a budget (planner_boots.go).
+// Guests are existing programs that run as nodes. A test of guests that use TCP can afford only a few seeds, so the
+// table in internal/planning/schedule gives each seed a theme, which is a mix of faults (planner_themes.go). If a test
+// adds kinds of faults that no theme has, the seeds take turns to inject them (planner_added.go). In a world with
+// guests, all planners also generate a [Stall] at times (planner_stall_draw.go), and the number of restarts is limited
+// (planner_boots.go).
 //
 // A generated fault that would stop too many servers while others still recover is withdrawn when it is due (planner_admit.go).
 //
@@ -70,9 +84,9 @@
 //
 // # Why scenes
 //
-// Faults follow the protocol's steps. Hard bugs need three or four short situations in a row, in each of which a majority
-// can work. Faults at random times pile up or come too far apart, so the scenes planner counts server steps instead. It
-// acts only at instants without another event, so a replay, which schedules the same faults in advance, cannot order them
-// differently. It lacks some kinds of faults and long situations, so hunts keep the timed planner for a share of their
-// seeds. There is no coverage guidance.
+// Hard bugs need three or four short situations in a row, in each of which a majority can work. Faults at random times
+// pile up or come too far apart, so the scenes planner counts the steps of servers instead. It acts only at instants
+// without another event. A replay schedules the same faults in advance, and so cannot order them differently. Scenes
+// lack some kinds of faults and long situations, so a share of the seeds still uses the timed planner. No planner is
+// guided by coverage.
 package faults

@@ -20,8 +20,9 @@ func crashedServer(f Fault) sim.NodeID {
 	return 0
 }
 
-// AwaitDowntime precedes HealAll. If a crash has lasted less than the least downtime, it heals all other faults, and runs
-// until that time is over. It reports whether the run goes on.
+// AwaitDowntime keeps crashed nodes down for their minimum downtime, least. Call it before HealAll. If a crash is more
+// recent than that, it heals all other faults, and runs the world until the downtime is over. It reports whether the
+// run can continue.
 func (in *Installed) AwaitDowntime(least time.Duration, rules semantics.Rules) bool {
 	w := in.stage.World
 	mayEnd := func(f *inForce) sim.Time { return f.since + sim.Time(least) }

@@ -2,16 +2,16 @@ package faults
 
 import "distsim/internal/guests"
 
-// DropConnection silently drops one TCP connection between guests, as a NAT or a firewall does that has forgotten it.
-// It selects a packet as `hold_connection` does, or with All takes all established connections between From and
-// To. After that, every packet of the connection vanishes, in both directions. New connections work. An end finds out
-// as on Linux: by keep-alive, by TCP_USER_TIMEOUT, or after 15 minutes of retransmissions.
+// DropConnection silently drops one TCP connection between guests, like a NAT or a firewall that has forgotten it. It
+// selects the connection as `hold_connection` does. With All, it drops all established connections between From and To.
+// After that, every packet of the connection is lost, in both directions. New connections work. A program notices as it
+// would on Linux: by keep-alive, by TCP_USER_TIMEOUT, or after 15 minutes of retransmissions.
 //
 // With Acknowledged, TCP finds nothing wrong: data is acknowledged and probes are answered, as by a proxy that has lost
-// its backend. Neither program gets any more data, so only a timeout of its own ends a request.
+// its backend. Neither program gets any more data, so only the program's own timeout ends a request.
 //
-// The fault never heals, not even when the fault phase ends. Its duration is how long it waits for its packet. Planners
-// generate it only for guests that use sockets.
+// The connection never recovers, not even when the fault phase ends. The duration of the fault is how long it waits for
+// a matching packet. Planners generate it only for guests that use sockets.
 type DropConnection struct {
 	Connection
 	All          bool

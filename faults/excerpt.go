@@ -6,11 +6,11 @@ import (
 	"distsim/sim"
 )
 
-// Excerpt is some of the scenes that a seed generates, to be played in another run. Scenes last a number
-// of steps and aim at roles, so they often keep their effect where faults at fixed times lose it.
-// Shrinking relies on that.
+// Excerpt selects some of the scenes that a seed generates, to play them in another run. The package overview explains
+// scenes. A scene lasts for a number of steps and aims at roles. It therefore often keeps its effect in a shorter run,
+// where a fault at a fixed time would not. Shrinking relies on that.
 type Excerpt struct {
-	Seed   uint64 // whose style and scenes these are
+	Seed   uint64 // the seed that generates the scenes
 	Scenes []int  // their numbers, from 1, in the order to play them; no faults follow the last
 }
 
@@ -19,7 +19,7 @@ func (x *Excerpt) Generate(m Model, w *sim.World, chaos time.Duration) (*Install
 	return generate(m, w, chaos, x)
 }
 
-// Scenes lists when the scenes of the run began; nil if it has none.
+// Scenes returns the time at which each scene of the run began, or nil if the run has no scenes.
 func (in *Installed) Scenes() []sim.Time {
 	if in.scenes == nil {
 		return nil

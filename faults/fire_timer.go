@@ -6,9 +6,12 @@ import (
 	"distsim/sim"
 )
 
-// FireTimer makes the next timer of a handler due at once, without moving its clock. Type limits the choice to the
-// timers with such a key: raft/raft.electionDue, raft.electionDue or electionDue. A paused node handles the timer when it resumes.
-// Only plans have this fault: it is never generated, and is outside every fault model, since no clock fires one timer early.
+// FireTimer makes the next timer of a handler fire at once, without moving its clock. With Type, it considers only the
+// timers whose key has that type, written as raft/raft.electionDue, raft.electionDue or electionDue. A paused node
+// handles the timer when it resumes.
+//
+// Only a plan can list this fault. It is never generated, and is outside every fault model, since no real clock fires a
+// single timer early.
 type FireTimer struct {
 	Target Target
 	Type   string

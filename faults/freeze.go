@@ -9,8 +9,8 @@ import (
 // complete, data is acknowledged and buffered up to the window, and keep-alive probes are answered. So TCP finds
 // nothing wrong, unlike with a pause, which stops the whole machine. Timers fire late, and SIGTERM waits.
 //
-// Healing lets the processes go on when no other fault freezes them. A crash ends the freeze. A node that is no guest
-// with sockets is paused instead, and planners generate the fault only in worlds with such guests.
+// Healing resumes the processes, unless another fault still freezes them. A crash ends the freeze. A node that is not a
+// guest with sockets is paused instead. Planners generate the fault only in worlds that have such guests.
 type Freeze struct {
 	Target Target
 }

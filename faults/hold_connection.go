@@ -7,19 +7,22 @@ import (
 	"distsim/sim"
 )
 
-// HoldConnection delays one TCP connection between guests while all others pass. It takes the connection of the next
-// packet with new data that would arrive From some nodes at others, even if that is in flight already. Type is the
-// server's port, as in tcp:5432. With Contains the packet must have that text, in any ASCII case: so the fault delays
-// one request, such as a COMMIT. With Skip it lets that many matching packets pass first.
+// HoldConnection delays one TCP connection between guests, while all others keep working. It selects the next matching
+// packet with new data, even if that packet is already in flight. From and To restrict its sender and receiver, and
+// Type the server's port, as in tcp:5432. With Contains, the packet must have that text, ignoring ASCII case. That lets
+// the fault delay one request, such as a COMMIT. With Skip, that many matching packets pass first.
 //
-// Request selects by the name of a request instead, as the fault matrix shows it: its text with ? for values, or the beginning of
-// that followed by "…". Except leaves out some of those, and During narrows it down to the servers' work on a client's call, or to their work in the
-// background. With Reply the fault takes the first packet of the reply to that request.
+// Request selects a request by its name instead, as the fault matrix shows it. The name is the request's text with ? in
+// place of values. A prefix of a name followed by "…" also matches, and Except lists names to leave out. During
+// restricts the fault to the servers' work on a client's call, or to their background work. With Reply, the fault
+// selects the first packet of the reply to that request.
 //
-// That packet waits, with all that follows it in the same direction: retransmissions, FIN and RST too. Healing releases
-// them in order. Overlapping faults take different packets, and none on a connection that is held in that direction.
-// With Delay, the fault heals that long after it has taken its packet, unless its own time is up before.
-// Planners generate the fault only for guests that use sockets.
+// The selected packet waits, and so does everything that follows it in the same direction, including retransmissions,
+// FIN and RST. Healing releases them in order. With Delay, the fault heals that long after it has selected its packet,
+// unless its duration ends earlier.
+//
+// Overlapping faults select different packets, and skip a connection that is already held in that direction. Planners
+// generate the fault only for guests that use sockets.
 type HoldConnection struct {
 	Connection
 	Delay time.Duration

@@ -25,7 +25,7 @@ func (in internals) Inject(f Fault) (heal func()) {
 	}
 }
 
-// Delays are those that the model allows on a network and a disk. It is not part of the API.
+// Delays returns the longest delays of a message and of a sync that the model allows. It is not part of the API.
 func (m Model) Delays(net sim.NetConfig, disk sim.DiskConfig) kernel.Delays {
 	_, most := m.lengths()
 	message := m.longest(sim.Identity{Subject: sim.OfMessage, Purpose: sim.ForLatency})

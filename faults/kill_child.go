@@ -8,13 +8,14 @@ import (
 	"distsim/sim"
 )
 
-// KillChild sends SIGKILL to one process of a native node other than its first, as the out-of-memory killer does: a
-// backend of PostgreSQL, or a worker of a Python service. The seed picks it among those whose command line, as ps shows
-// it, contains Title. Its connections close, and its writes that reached the operating system are kept. A paused node loses it when it resumes.
+// KillChild sends SIGKILL to a child process of a native program, as the out-of-memory killer does. Examples are a
+// backend of PostgreSQL, or a worker of a Python service. The seed picks one of the children whose command line, as ps
+// shows it, contains Title. The child's connections close, and its writes that reached the operating system are kept.
+// If the node is paused, the child dies when the node resumes.
 //
-// The fault is over at once: the program must replace the process. If it exits within ten seconds instead, that is no
-// failure, and it is started again after its Restart delay, or else after a second. Planners generate the fault only
-// for native servers, and not if the fault model has a least downtime.
+// The fault does not heal: the program must replace the child itself. The program may instead exit within ten seconds,
+// which is not a failure. It then starts again after its Restart delay, or after a second if it has none. Planners
+// generate the fault only for native servers, and not if the fault model has a minimum downtime.
 type KillChild struct {
 	Target Target
 	Title  string

@@ -8,12 +8,12 @@ import (
 	"distsim/sim"
 )
 
-// UnderCuts promises progress while some servers do not reach each other and a third reaches both.
-// Then the cuts that the plan leaves in force for good stay during the core phase, and no other server
-// has to fail, as long as a core is left in which all reach each other. That takes a Core of one group.
+// UnderCuts requires progress during a partial partition, in which two servers cannot reach each other but a third
+// reaches both. If the plan leaves such a partition unhealed, it stays during the liveness phase, and no other server
+// is stopped. This applies only if enough servers can still all reach each other, and if the [Core] has a single group.
 type UnderCuts struct {
-	Bound time.Duration           // for the answer, in place of Core.Bound
-	If    func(w *sim.World) bool // asked once the world is healed; false: nothing is promised
+	Bound time.Duration           // the time limit for the response; it replaces Core.Bound
+	If    func(w *sim.World) bool // called after all faults have healed; if it returns false, the partition stays healed
 }
 
 // lastingCuts are the cuts of the plan that have struck and have no end of their own.
@@ -27,7 +27,7 @@ func (in *Installed) lastingCuts() []Fault {
 	return cuts
 }
 
-// Lasting reports whether the plan has left cuts in force that have no end of their own.
+// Lasting reports whether the plan has injected a partition without a duration, which does not heal by itself.
 func (in *Installed) Lasting() bool { return len(in.lastingCuts()) > 0 }
 
 // coreUnderCuts brings the lasting cuts of the plan back to a healed world, if they are partial, and

@@ -57,11 +57,11 @@ func (m Model) longest(id sim.Identity) time.Duration {
 	}
 }
 
-// OutsideModel says which override has decided what neither the seed could have drawn, nor a fault
-// within the model have caused; nil: none.
+// OutsideModel returns an error if an override has forced a decision that neither the seed nor a fault within the model
+// could have caused.
 func (o *Overriding) OutsideModel(m Model) error { return o.Outside(m, kernel.Delays{}) }
 
-// Outside is OutsideModel that also accepts latencies up to some delays. It is not part of the API.
+// Outside is like OutsideModel, but also accepts latencies up to those in d. It is not part of the API.
 func (o *Overriding) Outside(m Model, d kernel.Delays) error {
 	for i, x := range o.list {
 		longest := either(x.ID.Subject == sim.OfSync, d.Sync, d.Message)
@@ -75,7 +75,8 @@ func (o *Overriding) Outside(m Model, d kernel.Delays) error {
 	return nil
 }
 
-// Impossible says which override has a duration between the two modes of its distribution, where no delay can put it either.
+// Impossible returns an error if an override has forced a duration that cannot occur. Such a duration lies between the
+// two ranges of a bimodal distribution, and no delay in d explains it.
 func (o *Overriding) Impossible(d kernel.Delays, net sim.NetConfig, disk sim.DiskConfig) error {
 	for i, x := range o.list {
 		dist, added := o.among[i].Dist, time.Duration(0)

@@ -21,8 +21,8 @@ type episodes struct {
 	planner *planner // nil: the faults are listed
 }
 
-// InstallEpisodes is Install for a run with episodes. Without a list, they are generated within the model. It is
-// not part of the API.
+// InstallEpisodes is like [Install], for a run that waits for recovery after each episode of faults. If listed is nil,
+// it generates the faults within the model. It is not part of the API.
 func InstallEpisodes(c *recovery.Checks, w *sim.World, listed []Entry, m Model, silent recovery.Silence) (*Installed, error) {
 	x := &episodes{}
 	for i := range listed {
@@ -90,8 +90,8 @@ func (in internals) NextEpisode(c *recovery.Checks, work uint64, before func(res
 // areApart reports whether two faults belong to different episodes although they are close: one that names a request is alone.
 func areApart(a, b Entry) bool { return requestOfEntry(a) != nil || requestOfEntry(b) != nil }
 
-// FollowsAtOnce reports whether the next episode waits for a request, and is due. No checks precede such a one.
-// It is not part of the API.
+// FollowsAtOnce reports whether the next episode is due now and waits for a request. The run does not check recovery
+// before such an episode. It is not part of the API.
 func (in *Installed) FollowsAtOnce() bool {
 	x := in.episodes
 	if x.planner != nil {

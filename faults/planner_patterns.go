@@ -277,8 +277,8 @@ func (s *scenes) raceFailover(node sim.NodeID) {
 	s.steps.replaced = node
 }
 
-// RunLongFaults ends the fault phase: it runs until the faults have healed that last longer than the model's Most, as
-// its Long allows, and generates no more. It reports whether the run goes on.
+// RunLongFaults ends the fault phase, and generates no more faults. Model.Long lets some faults last longer than
+// Model.Most, and RunLongFaults runs the world until those have healed. It reports whether the run can continue.
 func (in *Installed) RunLongFaults(m Model) bool {
 	w, ok := in.stage.World, true
 	if s := in.scenes; s != nil && (in.longFaultsEnd(m) > w.Now()+sim.Time(s.timeout()/16) || s.hasLongAbsence()) {

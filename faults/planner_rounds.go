@@ -11,14 +11,15 @@ import (
 // them: after a partition, a heartbeat or a refusal tells a stale leader the truth. So rounds act on single types of
 // messages between servers, whose fields they never read. The ingredients hinder each other, so each seed has only some.
 
-// RoundMode says whether some seeds play rounds; see Model.RoundMode.
+// RoundMode says whether some seeds have rounds. A round is a short period in which the messages of single types
+// between servers are dropped or repeated. See Model.RoundMode.
 type RoundMode uint8
 
 const (
-	RoundsByDefault       RoundMode = iota // only in a simtest.Config with VarySeeds
-	RoundsOn                               // with every ingredient that the model allows
-	RoundsWithinMost                       // likewise, but no type of messages is omitted for a whole run, which saves the runs that find such types
-	RoundsWithoutOmission                  // likewise, but no message is lost because of its type
+	RoundsByDefault       RoundMode = iota // like RoundsOn in a simtest.Config with VarySeeds, and otherwise like RoundsOff
+	RoundsOn                               // rounds use every fault that the model allows
+	RoundsWithinMost                       // like RoundsOn, but no message type is dropped for a whole run
+	RoundsWithoutOmission                  // like RoundsOn, but no message is dropped because of its type
 	RoundsOff
 )
 

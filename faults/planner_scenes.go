@@ -159,8 +159,8 @@ func (s *scenes) start() {
 	}
 }
 
-// RunWhile is [sim.World.RunWhile] for the fault phase: it also lets the scenes planner act, if the
-// run has one. A nil goOn goes on.
+// RunWhile runs the fault phase. It is like [sim.World.RunWhile], but also lets the scenes planner inject faults, if
+// the run has one. If goOn is nil, it runs until the given time.
 func (in *Installed) RunWhile(until sim.Time, goOn func() bool) bool {
 	switch {
 	case in.scenes != nil && !in.over && goOn == nil:

@@ -7,15 +7,16 @@ import (
 	"distsim/sim"
 )
 
-// Recreate replaces the containers of nodes, as a deployment does, or any restart in Kubernetes. Each is
-// stopped as by terminate. Healing starts a new one from the image, with only the volumes and bind mounts of the old one;
-// what those have is then durable.
+// Recreate replaces the containers of nodes, as a deployment or any restart in Kubernetes does. It stops each container
+// as `terminate` does. Healing starts a new container from the image. That keeps only the volumes and bind mounts of
+// the old one, whose contents are then durable.
 //
-// In a Compose test the new container also gets another address, unless its service has an ipv4_address. A service without an
-// image keeps its files, and only moves. With KeepFiles, so does one with an image.
+// In a Compose test the new container also gets another address, unless its service has an ipv4_address. A service
+// without an image keeps its files, and only changes its address. With KeepFiles, so does a service with an image.
 //
-// The fault shows state that a service keeps outside its volumes, and callers that resolve its name only once. It fails a test only if that lists it.
-// Nodes that would neither lose files nor move are left alone.
+// The fault reveals state that a service keeps outside its volumes, and callers that resolve its name only once. It can
+// fail a test only if the test lists this kind of fault. It skips nodes that would neither lose files nor change their
+// address.
 type Recreate struct {
 	Target    Target
 	KeepFiles bool

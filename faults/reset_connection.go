@@ -3,15 +3,16 @@ package faults
 import "distsim/internal/guests"
 
 // ResetConnection resets one TCP connection between guests, as a proxy or a load balancer does. It selects a packet as
-// `hold_connection` does. That packet is lost, with all that is in flight on its connection, and both ends get a
-// reset. If the packet is a reply, the server has done the work and the client cannot know it.
+// `hold_connection` does. That packet is lost, with everything in flight on its connection, and both ends get a reset.
+// If the packet is a reply, the server has done the work but the client cannot know that.
 //
-// With Truncate, the first half of the packet arrives, and its receiver then sees an orderly close, as if the sender had
-// died while writing. Of an HTTP/1 response with a body, the header arrives with half of the body in that packet.
+// With Truncate, the first half of the packet arrives. Its receiver then sees an orderly close, as if the sender had
+// died while writing. If the packet is an HTTP/1 response with a body, the header arrives, with half of the body that
+// the packet carries.
 //
-// The fault lasts while it waits for its packet, and is over once it has one. With All it waits for none: it resets
-// all established connections between From and To at once, in either direction, including idle ones such as
-// subscriptions. New connections work. Planners generate the fault only for guests that use sockets.
+// The fault lasts until it has found a matching packet. With All, it does not wait for a packet. It immediately resets
+// all established connections between From and To, in either direction, including idle ones such as subscriptions. New
+// connections work. Planners generate the fault only for guests that use sockets.
 type ResetConnection struct {
 	Connection
 	All      bool

@@ -12,31 +12,34 @@ import (
 	"distsim/sim"
 )
 
-// Stall delays goroutines of a guest just before they lock a mutex, or use a channel, a file or a socket, while its
-// other goroutines, timers and connections go on. Without it, computing takes no time, so no message, timer or crash ever falls
-// between two statements.
+// Stall delays goroutines of a guest just before they lock a mutex, or use a channel, a file or a socket. The guest's
+// other goroutines, timers and connections continue. Without this fault, computing takes no time, so no message, timer
+// or crash ever falls between two statements.
 //
-// Lines lists where, as `example.com/kvd/store.go:41` or any suffix of whole path elements, such as `store.go:41`.
+// Lines lists the source lines, as `example.com/kvd/store.go:41` or with a shorter path, such as `store.go:41`.
 // The line of an operation is the innermost one on the stack outside the standard library and distsim, so a call of
 // `log.Print` counts, because it locks. Goroutines that run only the standard library are never delayed.
 //
-// OneIn selects a seeded sample of all lines instead. A recorded plan replaces it with the lines at which a goroutine
-// was delayed, and replays the same run. It names them so that they survive edits elsewhere:
-// `kvd.(*Store).Put+5 at example.com/kvd/store.go:41` is the fifth line after the start of that function, and the
-// part from "at" on is only for people. `kvd.(*Store).Put+*` is all lines of a function and of its closures, and
-// `store.go:*` all lines of a file.
+// OneIn lets the seed choose a sample of all lines instead. A recorded plan replaces the sample with the lines at which
+// a goroutine was delayed, and replays the same run. The plan names each line relative to its function, so that edits
+// elsewhere do not affect it. For example, `kvd.(*Store).Put+5 at example.com/kvd/store.go:41` is the fifth line after
+// the start of that function, and the text from "at" on is only a comment. `kvd.(*Store).Put+*` means all lines of a
+// function and its closures, and `store.go:*` all lines of a file.
 //
-// The suffix `@atomic`, as in `store.go:41@atomic` or `kvd.(*Store).Put+*@atomic`, selects a line's calls of sync/atomic,
-// `sync.Map`, `WaitGroup`, `Cond` and `Context.Err` instead. `@go` selects its go statements, which delay either the parent or the
-// start of the child. A sample has both if its plan file says `atomics: true`, or in Go unless `SkipAtomics` is set.
-// For a run with such a stall, Go guests are compiled again, into slower code in which a closure can have another name.
-// So the recorded list of such a sample keeps `atomics: true`, which then only selects that build.
+// The suffix `@atomic`, as in `store.go:41@atomic` or `kvd.(*Store).Put+*@atomic`, selects a line's calls of
+// sync/atomic, `sync.Map`, `WaitGroup`, `Cond` and `Context.Err` instead. The suffix `@go` selects its go statements,
+// and delays either the parent or the start of the child. A sample includes both sorts if its plan file says `atomics:
+// true`. In Go it includes them unless `SkipAtomics` is set.
+//
+// For those stalls, Go guests are compiled a second time. That build is slower, and a closure can have another name in
+// it. A plan that was recorded from such a sample therefore keeps `atomics: true`, which then only selects that build.
 //
 // On a native node the fault delays threads just before system calls. A line is then a program and a call, such as
 // `postgres:fsync`, and `postgres:*` is all calls of that program.
 //
-// About every second visit of a line is delayed, for a random time of at most By; with Always every visit is, for
-// all of By. If By is left out, the goroutine only waits until all others are blocked, which takes no time.
+// A goroutine that reaches a selected line is delayed about half of the time, for a random duration of at most By. With
+// Always, it is delayed every time, for exactly By. If By is left out, the goroutine only waits until all others are
+// blocked, which takes no time.
 //
 // The fault lasts across restarts, and delays the boot too. If faults overlap, the longest delay counts. After
 // healing, the delays that have begun run to their end. Nodes that are not guests are left alone.
@@ -47,7 +50,7 @@ type Stall struct {
 	By     time.Duration
 	Always bool
 
-	SkipAtomics bool // the sample has no atomic operations and go statements
+	SkipAtomics bool // leaves atomic operations and go statements out of the sample of OneIn
 
 	fromAtomics bool // its lines are named as in the build for those
 }

@@ -8,16 +8,16 @@ import (
 	"distsim/sim"
 )
 
-// Straggler holds back single messages while later ones overtake them: the next Count
-// messages of one Type that would arrive from some nodes at others. Without Type, From or
-// To, any will do. Type is a name from the trace, as for a filter.
+// Straggler holds back single messages while later ones overtake them. It holds the next Count messages that match
+// Type, From and To. A field that is left out matches any message. Type is the name of a message type in the trace, as
+// for `filter`.
 //
 // With Duplicate, the next messages that are sent arrive as usual, and a copy of each is
 // held back: a stale duplicate. The fault model must then allow duplicate too.
 //
-// Healing releases them: they arrive at that instant, even if their sender or receiver has
-// restarted meanwhile. They are lost if the receiver is down or cut off then. FIFO links
-// keep their order, so the fault is skipped there.
+// Healing releases the messages. They arrive at that instant, even if their sender or receiver has restarted meanwhile.
+// They are lost if the receiver is down or cut off at that time. The fault is skipped on FIFO links, which keep their
+// order.
 type Straggler struct {
 	Type     string
 	From, To []sim.NodeID

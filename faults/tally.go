@@ -8,12 +8,12 @@ import (
 	"distsim/sim"
 )
 
-// Tally is what became of the faults of one kind, in one run or in many.
+// Tally counts the faults of one kind by their outcome, in one run or in many.
 type Tally struct {
 	Kind    Kind `json:"kind"`
-	Planned int  `json:"planned"` // drawn, or listed in a plan
+	Planned int  `json:"planned"` // those that were generated, or listed in a plan
 	Struck  int  `json:"struck"`  // those that were injected and had an effect
-	During  int  `json:"during"`  // of Struck, those injected while a client waited for an answer
+	During  int  `json:"during"`  // those of Struck that were injected while a client waited for an answer
 
 	// NoEffect counts those that were injected and changed nothing, such as a partition that
 	// dropped no message. The rest of Planned were skipped.
@@ -27,15 +27,15 @@ func (t *Tally) Add(other Tally) {
 	t.NoEffect, t.NoView = t.NoEffect+other.NoEffect, t.NoView+other.NoView
 }
 
-// Cuts reports whether faults of a kind cut machines off from others.
+// Cuts reports whether faults of this kind disconnect nodes from each other, as a partition does.
 func Cuts(k Kind) bool { return faultkind.Is(k, faultkind.Cuts) }
 
 // isOf reports whether a fault, which may be nil, is of a class.
 func isOf(f Fault, c faultkind.Class) bool { return f != nil && faultkind.Is(f.Kind(), c) }
 
-// Tally counts the faults by kind, in the order of All. Kinds that a planner may draw for
-// this world are listed even if there is no fault of theirs. busy says whether a client was
-// waiting for an answer at an instant; it is asked in the order of the list.
+// Tally counts the faults by kind, in the order of [All]. It includes every kind that the model could generate for this
+// world, even if the run has no such fault. The function busy reports whether a client was waiting for an answer at a
+// given time. It is called in the order of the result.
 func (in *Installed) Tally(drawn Model, busy func(at sim.Time) bool) []Tally {
 	if len(in.entries) == 0 && len(drawn.Kinds) == 0 {
 		return []Tally{}
@@ -126,7 +126,7 @@ func (in *Installed) unusedLines(i int) string {
 	return ""
 }
 
-// Idle counts the faults that nothing was touched by; Unapplied lists them.
+// Idle returns the number of faults that had no effect. [Installed.Unapplied] lists them.
 func (in *Installed) Idle() int {
 	idle := 0
 	for i := range in.entries {

@@ -14,15 +14,15 @@ import (
 )
 
 // Terminate stops nodes as systemd, Docker and Kubernetes do. A guest is sent SIGTERM, and runs its shutdown code. It
-// is killed after Grace, or when the fault heals if that comes first. Until then an exit is no failure, whatever its
-// status; a panic is. A guest without a handler, and any other node, ends at once. Writes that reached the operating system are kept, and the
-// machine closes the process's connections.
+// is killed after Grace, or when the fault heals if that comes first. Until then it may exit with any status, but a
+// panic is a failure. A guest that does not handle SIGTERM ends at once, and so does a node that is not a guest. Writes
+// that reached the operating system are kept, and the process's connections are closed.
 //
-// Healing starts the node again, unless it has been up since. Planners generate the fault only in worlds with guests
-// as servers, and not if the fault model has a least downtime.
+// Healing starts the node again, unless it has already restarted. Planners generate the fault only in worlds with
+// guests as servers, and not if the fault model has a minimum downtime.
 //
-// A Compose service is sent its stop_signal, and without a Grace it has its stop_grace_period. Healing does not cut that
-// short: the service starts again once it has ended.
+// A Compose service is sent its stop_signal. If Grace is not set, its stop_grace_period applies. Healing does not
+// shorten that period: the service starts again once it has ended.
 type Terminate struct {
 	Target Target
 	Grace  time.Duration

@@ -2,120 +2,127 @@ package scenarios
 
 import "distsim/scenarios/engine"
 
-// Batch is the result of consecutive seeds of a hunt. See [engine.Batch].
+// Batch is the result of a range of consecutive seeds in a hunt. See [engine.Batch].
 type Batch = engine.Batch
 
-// Build is what a scenario's Build gets to work with. See [engine.Build].
+// Build is the argument of Scenario.Build. It has the world and the parameters of one run. See [engine.Build].
 type Build = engine.Build
 
-// Cases makes a scenario the search of all runs of a small system: those with at most so many crashes, each at any
-// effect of any server, and at most so many lost messages (see package explore). See [engine.Cases].
+// Cases makes a scenario explore all runs of a small system, up to a given number of crashes and lost messages. Each
+// such run is called a case. See [engine.Cases].
 type Cases = engine.Cases
 
-// CasesBy counts the cases with so many deviations. See [engine.CasesBy].
+// CasesBy counts the cases that have a given number of crashes and lost messages. See [engine.CasesBy].
 type CasesBy = engine.CasesBy
 
-// CasesOf counts the cases in which a property was broken, with the first of those that deviate least. See
+// CasesOf counts the cases that violate a property, and names the first one with the fewest faults. See
 // [engine.CasesOf].
 type CasesOf = engine.CasesOf
 
-// CasesReport is what a search found, as `simctl run --json` prints it. See [engine.CasesReport].
+// CasesReport is the result of exploring all cases, as `simctl run --json` prints it. See [engine.CasesReport].
 type CasesReport = engine.CasesReport
 
-// Cause is what failing runs of a hunt have in common: the property, and how its violation reads without names,
-// numbers and values. See [engine.Cause].
+// Cause groups the failing runs of a hunt. Runs have the same cause if they violate the same property with the same
+// message, apart from names, numbers and values. See [engine.Cause].
 type Cause = engine.Cause
 
-// Counted is a number: Build.Count. See [engine.Counted].
+// Counted is a number that a run reports with Build.Count. See [engine.Counted].
 type Counted = engine.Counted
 
-// Counts are the operations of a history by outcome. See [engine.Counts].
+// Counts has the number of operations in a history for each outcome. See [engine.Counts].
 type Counts = engine.Counts
 
-// Crew has the seeds of a hunt run elsewhere, by Hunt.Batch. See [engine.Crew].
+// Crew is a function that runs the seeds of a hunt elsewhere, such as in other processes, with Hunt.Batch. See
+// [engine.Crew].
 type Crew = engine.Crew
 
-// CutShort is a workload that was not done when the run ended. See [engine.CutShort].
+// CutShort describes a workload that had not finished when the run ended. See [engine.CutShort].
 type CutShort = engine.CutShort
 
-// Declaration is what a scenario says about its runs. See [engine.Declaration].
+// Declaration has the fault model of a scenario, the lengths of its phases, and the expected result of each property.
+// See [engine.Declaration].
 type Declaration = engine.Declaration
 
-// Declared is the promise about one property. See [engine.Declared].
+// Declared is the expected result of one property. See [engine.Declared].
 type Declared = engine.Declared
 
-// Failure is one seed with a violation: undeclared, or declared and seen. See [engine.Failure].
+// Failure is a seed whose run violates a property, whether or not the scenario expects that. See [engine.Failure].
 type Failure = engine.Failure
 
-// Family is the parameters of one small system, and the bounds of its search. See [engine.Family].
+// Family has the parameters of one small system, and the limits within which its cases are explored. See
+// [engine.Family].
 type Family = engine.Family
 
-// FamilyCases is what became of the cases of one family. See [engine.FamilyCases].
+// FamilyCases has the results of the cases of one Family. See [engine.FamilyCases].
 type FamilyCases = engine.FamilyCases
 
-// Hunt is a range of seeds to try, and how. See [engine.Hunt].
+// Hunt is a search for failing seeds. It has the range of seeds and the options. See [engine.Hunt].
 type Hunt = engine.Hunt
 
 // HuntReport is what a hunt found, as `simctl hunt --json` prints it. See [engine.HuntReport].
 type HuntReport = engine.HuntReport
 
-// HuntState is how far a hunt is: what Hunt.Save is told, and Hunt.Resume goes on from. See [engine.HuntState].
+// HuntState is the progress of a hunt. Hunt.Save receives it, and Hunt.Resume continues from it. See
+// [engine.HuntState].
 type HuntState = engine.HuntState
 
-// KnownCause counts the runs of a hunt that have one of Hunt.Known. See [engine.KnownCause].
+// KnownCause counts the runs of a hunt that fail with one of the causes in Hunt.Known. See [engine.KnownCause].
 type KnownCause = engine.KnownCause
 
-// LassoReport is the proof that a stalled run goes round in circles, or stands still. See [engine.LassoReport].
+// LassoReport is the proof that a run without progress is in a livelock or a deadlock. See [engine.LassoReport].
 type LassoReport = engine.LassoReport
 
-// Liveness is a promise of progress: once faults have stopped and a core of servers is well, the others having failed
-// for good, one operation of a fresh client is answered within Bound. See [engine.Liveness].
+// Liveness requires progress. After the fault phase, some servers stay healthy and the others fail permanently. One
+// operation of a new client must then complete within Bound. See [engine.Liveness].
 type Liveness = engine.Liveness
 
-// LivenessReport is how the core fared. See [engine.LivenessReport].
+// LivenessReport is the result of the liveness check of one run. See [engine.LivenessReport].
 type LivenessReport = engine.LivenessReport
 
-// Measured is a figure of one run: of the four embedded ones the one that says how it was taken. See
+// Measured is one measurement of a run. One of its four embedded fields is set, depending on how it was taken. See
 // [engine.Measured].
 type Measured = engine.Measured
 
-// Numbers are the ranks of counts, likewise. See [engine.Numbers].
+// Numbers has the median, the 99th percentile, the maximum and the sum of some counts. See [engine.Numbers].
 type Numbers = engine.Numbers
 
-// Options are what a run records beside its hash. See [engine.Options].
+// Options says what a run records besides its trace hash. See [engine.Options].
 type Options = engine.Options
 
-// Param is one knob of a scenario. See [engine.Param].
+// Param describes one parameter of a scenario. See [engine.Param].
 type Param = engine.Param
 
-// ParamError is a parameter that a scenario does not have or cannot take. See [engine.ParamError].
+// ParamError reports a parameter that a scenario does not have, or a value that it does not accept. See
+// [engine.ParamError].
 type ParamError = engine.ParamError
 
 // ParamKind says how a parameter's text is read. See [engine.ParamKind].
 type ParamKind = engine.ParamKind
 
-// Phase is a stretch of a run: chaos, core, quiet. See [engine.Phase].
+// Phase is one phase of a run: "chaos" is the fault phase, "core" the liveness phase, and "quiet" the recovery phase.
+// See [engine.Phase].
 type Phase = engine.Phase
 
-// Promise is what is declared about a property. See [engine.Promise].
+// Promise says whether a property is expected to hold or to fail. See [engine.Promise].
 type Promise = engine.Promise
 
 // PropertyReport is the verdict on one property. See [engine.PropertyReport].
 type PropertyReport = engine.PropertyReport
 
-// Quotient is a number of something for each of something else: Build.Ratio. See [engine.Quotient].
+// Quotient is a ratio that a run reports with Build.Ratio. See [engine.Quotient].
 type Quotient = engine.Quotient
 
 // Report is the verdict on one run, as `simctl run --json` prints it. See [engine.Report].
 type Report = engine.Report
 
-// Run is a finished run: its report, the world it left (read only) and the plan that repeats it. See [engine.Run].
+// Run is a finished run. It has the report, the final world, which is read-only, and the plan that replays it. See
+// [engine.Run].
 type Run = engine.Run
 
-// Sampled is many spans of virtual time: Build.Samples. See [engine.Sampled].
+// Sampled is the result of the durations that a run reports with Build.Samples. See [engine.Sampled].
 type Sampled = engine.Sampled
 
-// Samples are the spans of virtual time that a run reports under one name. See [engine.Samples].
+// Samples collects the durations, in virtual time, that a run reports under one name. See [engine.Samples].
 type Samples = engine.Samples
 
 // Scenario is a named, parameterised system. Name, Declare, Config and Build are required. For all
@@ -124,81 +131,82 @@ type Samples = engine.Samples
 //	go doc distsim/scenarios/engine.Scenario
 type Scenario = engine.Scenario
 
-// Setback is a fault of the code under test that no run can report, and that ends a hunt. See [engine.Setback].
+// Setback is a defect of the code under test that ends a hunt because no single run can report it, such as a crash of
+// the whole process. See [engine.Setback].
 type Setback = engine.Setback
 
-// Shrunk is a small run that fails as a larger one did. See [engine.Shrunk].
+// Shrunk is a small run that fails in the same way as a larger one. See [engine.Shrunk].
 type Shrunk = engine.Shrunk
 
-// Small is a smaller run that fails as a find does. See [engine.Small].
+// Small describes the shrunk plan of a failure in the report of a hunt. See [engine.Small].
 type Small = engine.Small
 
-// Spread is how a measure is spread over the runs of a hunt. See [engine.Spread].
+// Spread is the distribution of a measurement over the runs of a hunt. See [engine.Spread].
 type Spread = engine.Spread
 
 // Symptom is one way in which a run has failed. See [engine.Symptom].
 type Symptom = engine.Symptom
 
-// Threshold is where a measure leaves 0. See [engine.Threshold].
+// Threshold has the values of an experiment's parameter between which a measurement rises above 0. See
+// [engine.Threshold].
 type Threshold = engine.Threshold
 
-// Times are the ranks of spans of virtual time. See [engine.Times].
+// Times has the median, the 99th percentile, the maximum and the sum of some durations. See [engine.Times].
 type Times = engine.Times
 
-// Took is a span of virtual time: Build.Measure. See [engine.Took].
+// Took is a duration, in virtual time, that a run reports with Build.Measure. See [engine.Took].
 type Took = engine.Took
 
-// Unapplied is a part of a plan that its run was not touched by, and why. See [engine.Unapplied].
+// Unapplied is a part of a plan that had no effect on its run, with the reason. See [engine.Unapplied].
 type Unapplied = engine.Unapplied
 
-// Unit is what the figures of a measure are numbers of. See [engine.Unit].
+// Unit says whether a measurement is a duration, a count or a ratio. See [engine.Unit].
 type Unit = engine.Unit
 
 // Value is a parameter with the text it was given. See [engine.Value].
 type Value = engine.Value
 
-// Values are the resolved parameters of a run, in the scenario's order; every text has been checked. See
-// [engine.Values].
+// Values has the validated values of all parameters of a run, in the scenario's order. See [engine.Values].
 type Values = engine.Values
 
-// Vary makes a scenario an experiment: many seeds for each value of one parameter, and how some measures are spread
-// over them. See [engine.Vary].
+// Vary makes a scenario an experiment, which runs many seeds for each value of one parameter and compares their
+// measurements. See [engine.Vary].
 type Vary = engine.Vary
 
 // VaryReport is what an experiment found, as `simctl run --json` prints it. See [engine.VaryReport].
 type VaryReport = engine.VaryReport
 
-// VaryRow is one value of the parameter. See [engine.VaryRow].
+// VaryRow has the results of an experiment for one value of its parameter. See [engine.VaryRow].
 type VaryRow = engine.VaryRow
 
-// Weaken runs seeds without one guarantee after the other, and counts the runs that notice. See [engine.Weaken].
+// Weaken removes the assumptions of a protocol one at a time, and counts the seeds that then fail. See [engine.Weaken].
 type Weaken = engine.Weaken
 
-// Weakening is a scenario without one of the guarantees of its protocol. See [engine.Weakening].
+// Weakening is a variant of a scenario that lacks one assumption of its protocol. See [engine.Weakening].
 type Weakening = engine.Weakening
 
 // The values of [Unit].
 const (
-	OfTime  = engine.OfTime  // virtual time: Measure, MeasureFirst, Samples
-	OfCount = engine.OfCount // Count
-	OfRatio = engine.OfRatio // Ratio
+	OfTime  = engine.OfTime  // a duration in virtual time, from Build.Measure, MeasureFirst or Samples
+	OfCount = engine.OfCount // a number, from Build.Count
+	OfRatio = engine.OfRatio // a ratio, from Build.Ratio
 )
 
 // The values of [ParamKind].
 const (
-	Int      = engine.Int      // 5
-	Duration = engine.Duration // 150ms
-	Bool     = engine.Bool     // true, false
-	Choice   = engine.Choice   // one of Words
+	Int      = engine.Int      // such as 5
+	Duration = engine.Duration // such as 150ms
+	Bool     = engine.Bool     // true or false
+	Choice   = engine.Choice   // one of Param.Words
 	Text     = engine.Text     // any text, such as a path
 )
 
 // The values of [Promise].
 const (
-	Holds          = engine.Holds          // in every run
+	Holds          = engine.Holds          // holds in every run
 	AlwaysFails    = engine.AlwaysFails    // violated in every run
 	SometimesFails = engine.SometimesFails // violated in some runs of a hunt
-	Open           = engine.Open           // nothing: it may be violated, in however many runs
+	Open           = engine.Open           // may hold or be violated in any run
 )
 
 // Always declares that a property is violated in every run.
@@ -211,16 +219,15 @@ const Always = AlwaysFails
 // Deprecated: other tools use this word for a property that holds at least once. Use [SometimesFails].
 const Sometimes = SometimesFails
 
-// Suggest is ` (did you mean "x"?)` when one of the known names is near to what
-// was typed, else a list of them.
+// Suggest returns a hint for an error about an unknown name. If a known name is similar to the typed one, the hint is `
+// (did you mean "x"?)`. Otherwise it lists the known names.
 func Suggest(typed string, known []string) string { return engine.Suggest(typed, known) }
 
-// Problems are the problems of distributed systems that scenarios can be about: each
-// has a broken and a fixed one.
+// Problems lists the classic problems of distributed systems that the scenarios demonstrate. Each has a broken scenario
+// and a fixed one.
 func Problems() []string { return engine.Problems() }
 
-// ShownBy lists the problems that some of the scenarios are about, in the order of
-// Problems.
+// ShownBy lists the problems that the given scenarios demonstrate, in the order of [Problems].
 func ShownBy(all []*Scenario) []string { return engine.ShownBy(all) }
 
 // About picks the scenarios that show a problem, broken or fixed.
@@ -232,5 +239,5 @@ func Find(all []*Scenario, name string) (*Scenario, bool) { return engine.Find(a
 // Names lists the names, in order.
 func Names(all []*Scenario) []string { return engine.Names(all) }
 
-// Plural counts things in words: 1 seed, 2 seeds.
+// Plural returns a number with its noun, such as "1 seed" or "2 seeds".
 func Plural[N int | uint64](n N, thing string) string { return engine.Plural(n, thing) }

@@ -1,17 +1,27 @@
-// Package scenarios is the catalog that simctl runs, and the API for scenarios of your own.
+// Package scenarios has the built-in protocols, such as Raft, two-phase commit and a lease lock. Start with [Protocol],
+// which makes one of them the subject of a go test. The command simctl list shows their names.
 //
-// A [Scenario] is a named system with parameters: a world, a workload, a fault model, and the properties
-// that are checked. For each property it declares whether it holds, always fails or fails on some
-// seeds; a run that turns out otherwise is a failure.
+// To test a protocol of your own, use package [distsim/sim/simtest] or [distsim/scenarios/protocoltest]. You need the
+// rest of this package only to add a scenario to simctl, or to run scenarios from a program.
 //
-// The types here are aliases of those in package [distsim/scenarios/engine], which documents their
-// fields and methods:
+// # Scenarios
+//
+// A [Scenario] is a named system with parameters. It has a world, a workload, a fault model and properties to check. It
+// declares for each property whether it holds, always fails, or fails on some seeds. A run with another result is a
+// failure. [All] lists the built-in scenarios. A hunt runs many seeds of a scenario to find a failing one.
+//
+// Most types here are aliases of those in package [distsim/scenarios/engine], which documents their fields and methods:
 //
 //	go doc distsim/scenarios/engine.Scenario
 //
-// The methods of engine.Build add what depends on a run's nodes: JudgeBy a checker that needs their state, PrepareBy
-// the history that it checks, ComesToRest the work that must end, and Probes coverage probes. To run the system of
-// a go test as a scenario, see package distsim/sim/run/remote.
+// Some checks need access to the nodes of a run. Add those with the methods of [Build]:
+//
+//   - JudgeBy adds a checker that reads the state of the nodes.
+//   - PrepareBy supplies the history that is checked.
+//   - ComesToRest states which work must end once the faults have healed.
+//   - Probes adds coverage probes.
+//
+// To run the system of a go test as a scenario, see package [distsim/sim/run/remote].
 //
 // The built-in scenarios are in one folder for each family under scenarios/internal.
 package scenarios

@@ -12,20 +12,23 @@ import (
 	"distsim/sim/run"
 )
 
-// Protocol is a built-in scenario as the subject of a property test, for simtest.Config.System. Each seed draws
-// parameters and faults, and every property must hold, also one that the scenario expects to fail.
+// Protocol selects a built-in scenario for a go test. Assign it to simtest.Config.System. Each seed chooses its own
+// parameters and faults. Every property must hold, even one that the scenario itself expects to fail.
 type Protocol struct {
-	Name   string  // as simctl list shows it, such as raft, twopc or lock
-	Params Choices // any other has its default
+	Name   string  // the scenario, such as raft, twopc or lock; simctl list shows all names
+	Params Choices // the values to try; a parameter that is not listed has its default
 
-	// Faults are the kinds to inject, of those that the scenario tolerates; nil: all of those, and its script if it has one.
+	// Faults lists the kinds of faults to inject, which the scenario must tolerate. Nil means all kinds that it
+	// tolerates, and its scripted faults if it has any.
 	Faults []faults.Kind
 
-	// Bug plants one of the scenario's own weakenings, by the name that simctl weaken shows; "": none.
+	// Bug names a deliberate bug to enable. It must be one of the scenario's own weakenings, which simctl weaken lists.
+	// Empty means no bug.
 	Bug string
 }
 
-// Choices has the values from which a seed draws each parameter: numbers, durations, booleans or words.
+// Choices maps the name of a parameter to the values from which each seed chooses one. The values are numbers,
+// durations, booleans or strings.
 type Choices map[string][]any
 
 var catalog = sync.OnceValue(All)
@@ -208,7 +211,8 @@ func paramsOf(v Values) (all []faults.Param) {
 	return all
 }
 
-// ParamsOf returns the parameters that a seed draws; nil if a field is wrong, which System reports.
+// ParamsOf returns the parameters that a seed chooses. It returns nil if a field of p is invalid; [Protocol.System]
+// then returns the error.
 func (p Protocol) ParamsOf(seed uint64) []faults.Param {
 	s, err := p.scenario()
 	if err != nil {
@@ -223,12 +227,14 @@ func (p Protocol) ParamsOf(seed uint64) []faults.Param {
 	return paramsOf(values)
 }
 
-// Worlds is for shrinking, as is [Scenario.Worlds]. It keeps to the choices.
+// Worlds returns the parameters of small systems for shrinking to try. It is like [engine.Scenario.Worlds], but respects the
+// values listed in Params.
 func (p Protocol) Worlds(params []faults.Param) [][]faults.Param {
 	return p.within(params, (*Scenario).Worlds)
 }
 
-// Smaller is for shrinking, as is [Scenario.Smaller]. It keeps to the choices.
+// Smaller returns the parameters of slightly smaller systems for shrinking to try. It is like [engine.Scenario.Smaller], but
+// respects the values listed in Params.
 func (p Protocol) Smaller(params []faults.Param) [][]faults.Param {
 	all := p.within(params, (*Scenario).Smaller)
 	for i, x := range params { // a step of the scenario may miss them

@@ -9,8 +9,8 @@ import (
 	"distsim/internal/hunt"
 )
 
-// Unused has a line for each value of Params that did not run, given the parameters in the plans of all runs.
-// It is for simtest, and not part of the API.
+// Unused returns one line of text for each value in Params that no run has used. The argument has the parameters of all
+// runs. Unused is for simtest, and not part of the API.
 func (p Protocol) Unused(planned hunt.ParamSet) (lines []string) {
 	s, err := p.scenario()
 	if err != nil {

@@ -10,8 +10,8 @@ type Activity struct {
 	Timers     uint64 // timers that were running while the clock's rate was off
 }
 
-// Activity returns a node's counts, over all its incarnations. Counting may begin as late as the first
-// call, so only the difference between two calls has a meaning.
+// Activity returns a node's counts, summed over all its restarts. Counting may begin as late as the first call, so only
+// the difference between two calls is meaningful.
 func (w *World) Activity(id NodeID) Activity {
 	m := w.mustMachine(id)
 	for len(w.activity) <= m.index {

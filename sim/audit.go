@@ -1,8 +1,8 @@
 package sim
 
-// Audit starts the world's auditor: a client whose operations have history.Op.Audit set. The first call adds it,
-// and each later one boots it anew, with the first call's build and with the files that it has written.
-// Tests set simtest.Config.Audit instead of calling this.
+// Audit starts the client that reads the final state of the system. Its operations have history.Op.Audit set. The first
+// call adds the client. Each later call restarts it with the files that it has written, and ignores build. Tests set
+// simtest.Config.Audit instead of calling this.
 func (w *World) Audit(build func() Node) NodeID {
 	assert(!w.inRun, "World.Audit called from inside a step")
 	w.auditor = w.bootOwnClient(w.auditor, "audit", build)

@@ -7,7 +7,7 @@ import "runtime" //simlint:allow os only hands control to a debugger
 //
 // If the step only adds a message to the mailbox of a Proc, the run stops when that Proc next continues.
 type Breakpoint struct {
-	Record uint64 // begins the step: a boot, a timer or a delivery
+	Record uint64 // the trace record that begins the step: a boot, a timer or a delivery
 	Hit    bool   // set when the run stops
 }
 

@@ -7,10 +7,10 @@ import (
 	"strings"
 )
 
-// Erased is something that a crash took from a disk, for people.
+// Erased describes data that a disk lost in a crash. Reports show it.
 type Erased struct {
-	Crash uint64 // its record
-	Words string // 2 writes to "log": its Sync had not finished
+	Crash uint64 // the trace record of the crash
+	Words string // the description, such as: 2 writes to "log": its Sync had not finished
 }
 
 // survival is how much of an unsynced operation a crash has left.

@@ -8,9 +8,9 @@ import (
 	"distsim/internal/kernel/display"
 )
 
-// Displayer is a node, or an attached part of one, that gives the player of the HTML report more to draw than
-// its fields and timers. Display is called after each step, and only in a run that is drawn.
-// It must not change the node, or use its Env.
+// Displayer is implemented by a node, or a part of one, that adds to its picture in the player of the HTML report. By
+// default the player draws only a node's view and timers. Display is called after each step, and only in a run that is
+// drawn. It must not change the node, or use its Env.
 type Displayer interface{ Display(d *Display) }
 
 // Display collects what the player draws for one node.
@@ -38,7 +38,7 @@ func (d *Display) Lease(lock string, holder NodeID, token uint64, until int64) {
 	d.lease(display.WallLease, lock, holder, token, until)
 }
 
-// MonotonicLease is Lease for an end that is a reading of Env.Elapsed.
+// MonotonicLease is like [Display.Lease], but the lease lasts until this node's Env.Elapsed reads until.
 func (d *Display) MonotonicLease(lock string, holder NodeID, token uint64, until time.Duration) {
 	d.lease(display.Lease, lock, holder, token, int64(until))
 }
@@ -86,7 +86,8 @@ func displayText(value any) string {
 	return Summary(value)
 }
 
-// Displayed lists the timers of a node, what it and its parts display, and last its unsynced files. It is not part of the API.
+// Displayed lists the timers of a node, the items that it and its parts display, and its unsynced files, in that order.
+// It is not part of the API.
 func (w *World) Displayed(id NodeID) []display.Item {
 	var d Display
 	m := w.mustMachine(id)

@@ -1,8 +1,20 @@
-// Package sim runs distributed protocols in a deterministic world: one seed
-// decides every latency, loss, crash and clock error, and the same plan gives
-// the same trace hash on every machine.
+// Package sim is the simulator, and the API against which you write a protocol. Start with these names:
 //
-// A server is a handler. This one is a register with one writer, which numbers its writes:
+//   - [Node] is a server. Its Step method handles one message or timer at a time.
+//   - [Env] is how a node sends messages, sets timers, and uses its clocks and its disk.
+//   - [Go] makes a client from sequential code, in which [Call] sends a request and waits for the reply.
+//   - [World] is one simulated run. You add servers, clients and invariants to it.
+//
+// In a test, package [distsim/sim/simtest] creates the world, injects faults and checks the result. Most other names
+// here are for invariants, faults and tools.
+//
+// Runs are deterministic. One seed decides every latency, loss, crash and clock error, and gives the same run on every
+// machine.
+//
+// # A server and a client
+//
+// A server that is written as a Step method is called a handler. This one is a register with one writer, which numbers
+// its writes:
 //
 //	type register struct {
 //		log            wal.Log // of distsim/nodes/wal; it drops a record that a crash has torn
@@ -35,10 +47,15 @@
 //		fmt.Println("acknowledged:", ok)
 //	}))
 //
-// What holds: a step runs in zero virtual time, unless its machine is slow, and
-// its effects are numbered; a Send waits for every Sync issued before it; only
-// what was synced survives a crash; messages are frozen once sent; every decision
-// has an Identity that outlives edits of the plan. Limits: one process, one thread; code under test
-// must not use goroutines, wall clocks or global randomness (simlint finds
-// those); worlds cannot be copied, only re-run.
+// # Guarantees and limits
+//
+//   - A step takes no virtual time, unless a fault makes its machine slow.
+//   - A Send waits for every Sync that the node has issued before it.
+//   - Only data that was synced is certain to survive a crash.
+//   - A message must not be modified once it is sent.
+//   - Every random decision has an [Identity], which stays the same when you edit the plan of the run.
+//
+// A world runs in one thread, and cannot be copied, only run again. Nodes must not use goroutines, the real clock or
+// global randomness; simlint finds such code. To test a program that does, run it as a guest: see package
+// [distsim/sim/guest].
 package sim

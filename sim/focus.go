@@ -1,14 +1,17 @@
 package sim
 
-// Focus prepares the look at one machine. It is called after the machine's first event, and again
-// whenever the machine has booted or gone down: the place to find its node and what is known of it.
-// The look is called after that event and every later one of the machine; nil skips them.
+// Focus returns a function, look, that inspects one node. That lets an invariant find the node and its own data about
+// it once, and not after every event.
+//
+// Focus is called after the node's first event, and again whenever the node has booted or gone down. look is called
+// after that event and after every later event of the node. If look is nil, those events are skipped.
 type Focus func(w *World, id NodeID) (look func())
 
-// ObserveFocused is Observe with a look for each machine. It is for one world at a time.
+// ObserveFocused is like [Observe], but with a separate function for each node; see [Focus]. Use the result in only one
+// world at a time.
 func ObserveFocused(focus Focus) Invariant { return &lenses{focus: focus} }
 
-// NewFocusedPanel is NewPanel with a look for each machine.
+// NewFocusedPanel is like [NewPanel], but with a separate function for each node; see [Focus].
 func NewFocusedPanel(focus Focus, names ...string) *Panel {
 	l := &lenses{focus: focus}
 	p := NewPanel(l.look, names...)

@@ -8,8 +8,8 @@ import (
 	"distsim/internal/evidence"
 )
 
-// Guard runs code that asks about a run, such as a judge. A panic is the violated property
-// "panic", as it is in a step.
+// Guard runs code that inspects a run, such as a checker. If the code panics, that violates the property "panic", as it
+// does in a step.
 func (w *World) Guard(ask func()) {
 	over := false
 	defer func() { w.caught(over, recover()) }()
@@ -17,12 +17,12 @@ func (w *World) Guard(ask func()) {
 	over = true
 }
 
-// Exited says where code under test has ended its own goroutine, as t.FailNow, t.SkipNow and
-// runtime.Goexit do; nil: nowhere. The caller that runs the world decides whether that is a violation,
-// and may Report it.
+// Exited returns where the code under test has ended its own goroutine, as t.FailNow, t.SkipNow and runtime.Goexit do.
+// It returns nil if that has not happened. The caller decides whether it is a violation, and may pass it to
+// [World.Report].
 func (w *World) Exited() *Violation { return w.exited }
 
-// Stepping is the machine whose step is running, or nobody.
+// Stepping returns the node whose step is running, or 0 if there is none.
 func (w *World) Stepping() NodeID { return w.current }
 
 // caught looks at how code under test has ended: over says that it returned, and r is what it
@@ -68,6 +68,6 @@ func (w *World) here(detail string) Violation {
 	return v
 }
 
-// EndsTest recognises what rapid panics with to end a test case: Skip, a Filter that finds nothing, the end of
-// its data and Fatal have types of its own. Such a panic is no property of the run: pass it on.
+// EndsTest reports whether r is a value with which rapid panics to end a test case, as it does in Skip and Fatal. Such
+// a panic is not a failure of the simulated system, so code that recovers it must panic with it again.
 func EndsTest(r any) bool { return strings.HasPrefix(fmt.Sprintf("%T", r), "rapid.") }

@@ -37,10 +37,10 @@ const maxBacklog = 16
 // HealthySince returns the time since which the given nodes, and the links between them, have been
 // healthy without a break, or Never if they are not healthy now.
 //
-// A node is healthy while it is up, not paused and not slow, its clocks neither drift nor step, and its
-// disk has no fault and at most 16 syncs waiting. A link is healthy while no fault applies to it; the
-// usual latency and loss of [NetConfig] are not faults. An override that loses a message is one, and so is one
-// that lets a message or a sync take more than twice the longest usual time.
+// A node is healthy while it is up, not paused and not slow, its clocks neither drift nor step, and its disk has no
+// fault and at most 16 syncs waiting. A link is healthy while no fault applies to it. The usual latency and loss of
+// [NetConfig] are not faults. An override in a plan counts as a fault if it loses a message, or makes a message or a
+// sync take more than twice the longest usual time.
 func (w *World) HealthySince(nodes ...NodeID) Time {
 	var since Time
 	for _, id := range nodes {

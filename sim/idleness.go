@@ -7,9 +7,9 @@ import (
 	"distsim/internal/kernel/startup"
 )
 
-// CheckedWhen declares when an invariant has something to judge. The invariant is checked as before. But a test lists it
-// as checked only if the condition was true after some event of some run, and otherwise under "not tested".
-// The condition is called as Invariant.Check is, until it returns true.
+// CheckedWhen returns inv with a condition that says when a run really exercises it. The invariant is checked as
+// before. But a test's summary lists it as checked only if the condition was true after some event of some run, and
+// otherwise under "not tested". The condition is called after every event until it returns true.
 func CheckedWhen(inv Invariant, condition func(w *World, node NodeID) bool) Invariant {
 	return &conditional{Invariant: inv, condition: condition}
 }

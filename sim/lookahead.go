@@ -5,9 +5,9 @@ import (
 	"slices"
 )
 
-// Lookahead lets a run that is over go on, to see what would become of it. Unless goOn returns true,
-// the clock, the trace, the history, the violations and the coverage probes are then as they were
-// before, and the world runs no further. Nodes and disks stay as goOn has left them.
+// Lookahead calls goOn to continue a finished run, and see what would happen next. If goOn returns true, the
+// continuation is kept. Otherwise Lookahead restores the clock, the trace, the history, the violations and the coverage
+// probes, and the world cannot run further. It does not restore nodes and disks.
 func (w *World) Lookahead(goOn func() (keep bool)) {
 	trace, now, events := w.trace.share(), w.now, w.events
 	ops, reached, violated := slices.Clone(w.ops), maps.Clone(w.reached), len(w.violated)

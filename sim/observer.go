@@ -1,13 +1,14 @@
 package sim
 
-// An Observer sees a run from inside its steps: the messages as values, and the node before and after.
-// It must not change the world.
+// An Observer is called during the steps of a run. It can inspect each message as a Go value, and the node before and
+// after the step. It must not change the world.
 type Observer interface {
 	// Record is called for every trace record. The Core is valid only during the call.
 	Record(seq uint64, c *Core)
 
 	// BeginStep is called before a node handles a message, timer or boot; seq is the record that begins
-	// the step. The node is that of the message's part. If BeginStep returns false, the node is not called.
+	// the step. If the node has parts, n is the part that gets the message.
+	// If BeginStep returns false, the node is not called.
 	BeginStep(seq uint64, n Node, m Message) bool
 
 	// Send is called when the running step sends a message. Held is true if it waits for a sync.

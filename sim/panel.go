@@ -2,8 +2,8 @@ package sim
 
 import "slices"
 
-// Panel is several invariants, its rules, that share one look at each event. An event then
-// costs one call however many rules there are. It is for one world:
+// Panel is a group of invariants, called its rules, that one function checks together. An event then costs one call,
+// however many rules there are. Create a new Panel for each world:
 //
 //	p = sim.NewPanel(look, "one-leader", "log-matching") // look calls p.Report
 //	w.AddInvariant(p.Invariants()...)
@@ -20,8 +20,8 @@ type Panel struct {
 	looks uint64
 }
 
-// NewPanel makes a rule for each name, numbered from 0; one whose name is empty is left out. look
-// is called as Invariant.Check is, and reports what it finds to the panel.
+// NewPanel returns a Panel with one rule for each name. The rules are numbered from 0, and a rule with an empty name is
+// left out. The function look is called after every event, and passes the violations that it finds to [Panel.Report].
 func NewPanel(look func(w *World, node NodeID), names ...string) *Panel {
 	p := &Panel{look: look, rules: make([]Invariant, 0, len(names)), found: make([]*Violation, len(names))}
 	for i, name := range names {
@@ -32,11 +32,11 @@ func NewPanel(look func(w *World, node NodeID), names ...string) *Panel {
 	return p
 }
 
-// Invariants are the rules. They may be filtered, reordered or wrapped, at the cost of a call for
-// each.
+// Invariants returns the rules, for [World.AddInvariant]. You may filter, reorder or wrap them, but an event then costs
+// one call for each rule.
 func (p *Panel) Invariants() []Invariant { return slices.Clone(p.rules) }
 
-// Report enters a violation of a rule, unless v is nil. The first of each rule counts.
+// Report records a violation of a rule, unless v is nil. Only the first violation of each rule is kept.
 func (p *Panel) Report(rule int, v *Violation) {
 	if v != nil && !p.Violated(rule) {
 		p.found[rule], p.news = v, true

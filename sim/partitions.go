@@ -2,13 +2,13 @@ package sim
 
 import "slices"
 
-// Wall is a stretch of a run in which links were cut for messages of every type, as by a
-// partition. It began after record Began and ended after record Ended.
+// Wall records a period in which some links dropped all messages, as in a partition. It began after the trace record
+// Began, and ended after the record Ended.
 type Wall struct {
-	Began, Ended     uint64     // Ended 0: it was in force when the run ended
-	BeganAt, EndedAt Time       // a flapping link changes between records
-	From, To         []NodeID   // links from any of these to any of those; nil: all machines
-	Groups           [][]NodeID // in their place: the links between different groups
+	Began, Ended     uint64     // Ended is 0 if the links were still cut when the run ended
+	BeganAt, EndedAt Time       // the exact times, since a flapping link changes between records
+	From, To         []NodeID   // the links from any node in From to any node in To were cut; nil means all nodes
+	Groups           [][]NodeID // if set, the links between different groups were cut instead
 }
 
 // Covers reports whether the link from a to b was cut.
@@ -27,17 +27,17 @@ func (x *Wall) group(id NodeID) int {
 	return slices.IndexFunc(x.Groups, func(g []NodeID) bool { return slices.Contains(g, id) })
 }
 
-// Struck is what a fault did, for people.
+// Struck describes the effect of a fault. Reports show it.
 type Struck struct {
-	Fault uint64   // its record
-	Kind  string   // crash
-	Nodes []NodeID // whom it meant
-	Words string   // n2 crashes
-	Send  uint64   // of a fault on a connection: the record of the packet that it took; 0: none
+	Fault uint64   // the trace record of the fault
+	Kind  string   // such as "crash"
+	Nodes []NodeID // the nodes that it targeted
+	Words string   // the description, such as "n2 crashes"
+	Send  uint64   // for a fault on a connection, the record of the affected packet; otherwise 0
 }
 
-// FaultStrikes notes what the fault of record s.Fault does, when records are kept; only
-// then is it asked for. No hash knows it.
+// FaultStrikes adds the description of a fault to the trace. It calls tell only if the trace keeps its records. The
+// description does not affect the trace hash.
 func (w *World) FaultStrikes(tell func() Struck) {
 	if w.trace.keep {
 		w.trace.Struck = append(w.trace.Struck, tell())

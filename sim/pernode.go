@@ -1,13 +1,12 @@
 package sim
 
-// PerNode holds a T for each machine, zero at first. It is for invariants and observers, which
-// look one up at every event: it costs an index where a map costs a hash. The zero PerNode is
-// ready to use.
+// PerNode holds a T for each node, which is zero at first. It is faster than a map, which matters to invariants and
+// observers that look up a value at every event. The zero PerNode is ready to use.
 type PerNode[T any] struct {
 	all []*T // servers and clients in turn, by ordinal
 }
 
-// Of is the value of a machine. The pointer stays valid.
+// Of returns the value for a node. The pointer stays valid.
 func (p *PerNode[T]) Of(id NodeID) *T {
 	i := id.place()
 	if uint(len(p.all)) <= i {

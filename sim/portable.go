@@ -32,8 +32,8 @@ func (f *Field) UnmarshalBinary(b []byte) error {
 	return nil
 }
 
-// TraceOf puts a trace together from its parts, such as those that came from another
-// process: what is exported of a Trace, and its records if it kept them.
+// TraceOf rebuilds a trace, such as one that another process has sent. It takes the exported fields from of, and adds
+// the records, if the original kept any.
 func TraceOf(of *Trace, records []Record) *Trace {
 	t := &Trace{Names: of.Names, Walls: of.Walls, Struck: of.Struck, Erased: of.Erased, NodeNames: of.NodeNames, Date: of.Date, Snapshots: of.Snapshots, Packets: of.Packets}
 	for _, r := range records {
@@ -43,5 +43,6 @@ func TraceOf(of *Trace, records []Record) *Trace {
 	return t
 }
 
-// SetWritten gives a trace from [TraceOf] what [Trace.Written] returned for a record of the original.
+// SetWritten sets the digest that [Trace.Written] returns for the record seq. Use it to copy the digests of the
+// original into a trace from [TraceOf].
 func (t *Trace) SetWritten(seq, digest uint64) { t.kept.digest(seq, digest) }

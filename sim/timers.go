@@ -4,9 +4,9 @@ import "time"
 
 // Timer describes a timer that is armed. Sleeps and the timeouts of calls are timers too.
 type Timer struct {
-	Type  int32         // of its key: an index into Trace.Names
-	Left  time.Duration // on the node's monotonic clock
-	Cause uint64        // the record of the step that armed it; its record has the same Cause when it fires
+	Type  int32         // the type of the timer's key, as an index into Trace.Names
+	Left  time.Duration // the time until it fires, on the node's monotonic clock
+	Cause uint64        // the record of the step that armed it; the record of its firing has the same Cause
 }
 
 // Timers lists the armed timers of a node, for observers.

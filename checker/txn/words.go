@@ -50,7 +50,7 @@ func (a *analysis) describeCycle(s scope, cycle []link) Anomaly {
 	return x
 }
 
-// dependency words one link.
+// dependency describes one edge.
 func (a *analysis) dependency(l link) checker.Dependency {
 	from, to := a.id(l.from), a.id(l.to)
 	switch l.kind {

@@ -15,7 +15,7 @@ type Answer struct {
 	Fails bool
 }
 
-// foresee runs plans at once, as many as can, for a first impression of each.
+// foresee makes truncated runs of as many plans at once as it can.
 func (s *searcher) foresee(plans []faults.Plan, limit uint64) {
 	clear(s.ahead)
 	if s.Together == nil || s.o.Width == 1 || s.over() {
@@ -40,7 +40,7 @@ func (s *searcher) foresee(plans []faults.Plan, limit uint64) {
 
 func aheadKey(p faults.Plan, limit uint64) string { return fmt.Sprint(limit, fingerprint(p)) }
 
-// glance is a first impression of a plan.
+// glance returns the result of a truncated run of a plan.
 func (s *searcher) glance(p faults.Plan, limit uint64) (Seen, bool) {
 	if len(s.ahead) > 0 { // the key of a long plan is costly
 		if a, known := s.ahead[aheadKey(p, limit)]; known {
@@ -51,7 +51,7 @@ func (s *searcher) glance(p faults.Plan, limit uint64) (Seen, bool) {
 	return s.ask(p, Ask{Quick: s.quick, Records: limit})
 }
 
-// most is how many records a first impression may have.
+// most is how many records a truncated run may have.
 func (s *searcher) most() uint64 {
 	if s.limited {
 		return s.limit()

@@ -36,7 +36,7 @@ func (s *searcher) frugal() {
 		s.within(s.share(25), s.backwards)
 	}
 	s.within(s.share(60), s.descend)
-	if !s.small(&s.best) && (s.many() || s.best.Seen.Took < s.dearest) { // a few leaps hardly ever remove operations
+	if !s.small(&s.best) && (s.many() || s.best.Seen.Took < s.maxRunCost) { // a few leaps hardly ever remove operations
 		s.within(s.share(50), s.leap)
 	}
 	s.within(s.share(90), s.descend)

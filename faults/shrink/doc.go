@@ -1,11 +1,8 @@
 // Package shrink reduces a failing plan to the few faults that matter.
 //
-//	result, err := shrink.Shrink(plan, func(p faults.Plan) bool {
-//		return violates(run(p), "linearizable")
-//	}, shrink.Options{})
-//	// result.Plan: no single fault can go; the rest is as short and mild as it gets
+// Use [Search], or [distsim/sim/run/reduce.Reduce], which calls it for any simulated system. [Shrink] is deprecated.
 //
-// What holds: the result fails as judged by the caller, no single fault,
+// What holds for Shrink: the result fails as judged by the caller, no single fault,
 // override or listed operation of it can be removed (unless the budget ran out,
 // which it says), and the same input gives the same result with the same number
 // of re-runs. Limits: it is a local minimum, not the least there is; and it is

@@ -49,7 +49,7 @@ type System struct {
 
 // Ask is how much of a run is wanted. The zero Ask is the whole run, as a replay of the plan shows it.
 type Ask struct {
-	Quick   bool   // a first impression will do
+	Quick   bool   // a truncated run is enough
 	Records uint64 // at most; 0: any number
 
 	Excerpt *faults.Excerpt // the scenes to play, in a plan that lists no faults
@@ -122,8 +122,8 @@ func Search(p faults.Plan, system System, o SearchOptions) (Found, error) {
 	s.best = Found{Plan: p, Seen: seen}
 	budget := cmp.Or(o.Budget, DefaultBudget(seen.Costly))
 	if seen.Costly {
-		s.dearest = reruns.Dearest(budget)
-		s.spent = min(s.spent, s.dearest)
+		s.maxRunCost = reruns.Dearest(budget)
+		s.spent = min(s.spent, s.maxRunCost)
 	}
 	if seen.Final { // the run that confirms the result is paid in advance
 		s.spent *= 2

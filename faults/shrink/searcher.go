@@ -18,9 +18,9 @@ type searcher struct {
 	starved    bool // the budget has ended a series of leaps
 	tried      map[string]bool
 	minimal    map[string]bool   // plans of which nothing single can go
-	ahead      map[string]Answer // first impressions of what may be asked next
+	ahead      map[string]Answer // results of truncated runs of the plans that may be tried next
 	trusted    []Found           // the best plans since the last that has run whole, which is the first
-	dearest    uint64            // what a costly run counts for at most; 0: they are not costly
+	maxRunCost uint64            // the most that one run is charged to the budget; 0 if runs are not costly
 	lightest   int               // the weight last reported as better
 	runs       int
 	spent      uint64 // records
@@ -75,8 +75,8 @@ const runCost = 20
 func (s *searcher) count(seen Seen) {
 	s.runs++
 	cost := seen.Took + runCost
-	if s.dearest > 0 {
-		cost = min(cost, s.dearest)
+	if s.maxRunCost > 0 {
+		cost = min(cost, s.maxRunCost)
 	}
 	s.spent += cost
 }
@@ -180,7 +180,7 @@ func (s *searcher) withoutLater(f Found, earlier []faults.Entry, limit uint64) F
 	return f
 }
 
-// trust keeps a failure of which only a first impression is known.
+// trust keeps a failure that was seen only in a truncated run.
 func (s *searcher) trust(f Found) {
 	s.trusted = append(s.trusted, s.best)
 	s.keep(f)
@@ -204,7 +204,7 @@ func (s *searcher) confirm() (stayed bool) {
 }
 
 func (s *searcher) keep(f Found) {
-	better := s.weight(&f) < s.lightest || s.dearest > 0 && len(f.Plan.Faults) < len(s.best.Plan.Faults)
+	better := s.weight(&f) < s.lightest || s.maxRunCost > 0 && len(f.Plan.Faults) < len(s.best.Plan.Faults)
 	s.best, s.lightest, s.gained = f, min(s.lightest, s.weight(&f)), s.spent
 	if better && s.o.Better != nil {
 		s.o.Better(f.Plan.Clone(), f.Seen, s.runs)

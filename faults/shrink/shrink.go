@@ -29,8 +29,15 @@ var (
 	ErrHolds = errors.New("the plan does not fail")
 )
 
-// Shrink removes what it can from a plan that fails, then makes milder what is
-// left. fails runs a plan and says whether it still fails the same way.
+// Shrink removes what it can from a plan that fails, then makes milder what is left. fails runs a plan and says whether
+// it still fails the same way.
+//
+//	result, err := shrink.Shrink(plan, func(p faults.Plan) bool {
+//		return violates(run(p), "linearizable")
+//	}, shrink.Options{})
+//
+// Deprecated: Use [distsim/sim/run/reduce.Reduce] for a simulated system, or [Search] if you run the plans yourself.
+// They also try fewer machines and shorter runs.
 func Shrink(p faults.Plan, fails func(faults.Plan) bool, o Options) (Result, error) {
 	if p.Faults == nil {
 		return Result{}, ErrDrawn

@@ -85,7 +85,7 @@ func (s *searcher) aroundLast() bool {
 func (s *searcher) backwards() {
 	const rounds = 20
 	d := dice(s.runs)
-	for round := 0; round < rounds && s.best.Seen.Took < s.dearest && !s.over(); round++ {
+	for round := 0; round < rounds && s.best.Seen.Took < s.maxRunCost && !s.over(); round++ {
 		if slices.ContainsFunc(s.endings(&d), func(p faults.Plan) bool { return s.tryUpTo(p, 0, s.most()/2) }) {
 			s.cutOff()
 		}

@@ -20,27 +20,29 @@ import (
 )
 
 // TwoPhaseCommit adapts a bank whose accounts are spread over participants. The coordinator is n1, and the
-// participants follow. A transaction that would leave an account below 0 must abort.
+// participants are n2, n3 and so on. A transaction that would leave an account below 0 must abort.
 // Participants and MaxStall are optional.
 type TwoPhaseCommit struct {
 	Coordinator  func(owners map[string]sim.NodeID) sim.Node // gets the participant of each account, at every boot
 	Participant  func(balances map[string]int64) sim.Node    // gets a new map of its opening balances, at every boot
 	Participants int                                         // at least 2; 0 means 3
-	Timeout      time.Duration                               // how long the coordinator waits for votes, which paces the clients
+	Timeout      time.Duration                               // how long the coordinator waits for votes; the clients' timing is based on it
 
-	// Call sends a transaction to the coordinator, and waits for a limited time. It returns Committed with the new
-	// balance of each leg's account, or Aborted. After Unknown, the client retries with the same id.
+	// Call sends a transaction to the coordinator, and waits for a limited time. It returns Committed, Aborted or
+	// Unknown. With Committed, it also returns the new balance of the account in each leg of the transaction. After
+	// Unknown, the client retries with the same id.
 	Call func(p *sim.Proc, to sim.NodeID, id history.ID, tx ops.Transaction) (balances []int64, outcome TxState)
 
-	// State reads a transaction at the coordinator or a participant, after each step of that server. It may show a
-	// decision that is not yet synced. Agreement covers only the decisions that it shows: not that of a participant
-	// that goes from Prepared straight to Unknown.
+	// State returns what the coordinator or a participant knows of a transaction. It is called after each step of that
+	// server, and may return a decision that is not yet synced. The check that all servers agree sees only the
+	// decisions that State returns. It misses a participant that goes from Prepared straight to Unknown.
 	State func(server sim.Node, id history.ID) TxState
 
-	// MaxStall is for how long a healthy bank may commit no transfer of its only client. 0 means 100 times Timeout.
+	// MaxStall is the longest time that a bank without faults may go without committing a transfer, while it has a
+	// single client. 0 means 100 times Timeout.
 	MaxStall time.Duration
 
-	// Sizes lists values of Participants, of which each seed chooses one. It has no effect if Participants is set.
+	// Sizes lists numbers of participants, and each seed chooses one. It has no effect if Participants is set.
 	Sizes []int
 }
 
@@ -60,7 +62,8 @@ const (
 // transferCommitted is a coverage probe. A bank that aborts every transfer violates no property.
 const transferCommitted = "transfer committed"
 
-// Config returns Standard, and checks that the history is strictly serializable and that no transaction blocks for ever.
+// Config returns [simtest.Standard] with checks that the history is strictly serializable, and that no transaction
+// blocks forever.
 func (c TwoPhaseCommit) Config() simtest.Config {
 	sizing := c.sizing()
 	c = c.complete()
@@ -72,7 +75,7 @@ func (c TwoPhaseCommit) Config() simtest.Config {
 	return cfg
 }
 
-// Build adds the servers, clients and invariants to a world without other servers.
+// Build adds the servers, clients and invariants to a world, which must have no other servers.
 func (c TwoPhaseCommit) Build(w *sim.World) {
 	w.Internals().State().Kit = true
 	c.Participants = c.sizing().in(w)

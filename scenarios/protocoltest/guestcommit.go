@@ -15,7 +15,7 @@ import (
 	"distsim/sim/simtest"
 )
 
-// GuestTwoPhaseCommit adapts an existing coordinator with its participants. Each transaction has an effect at all of them.
+// GuestTwoPhaseCommit adapts an existing coordinator with its participants. Every transaction must involve all participants.
 //
 // The invariants read the field "transactions" of each server's guest.State, if it has one: a map from the id of a
 // transaction to its state. Without that, the test checks only what clients see.
@@ -23,13 +23,13 @@ type GuestTwoPhaseCommit struct {
 	Coordinator  func() sim.Node                      // n1, from guest.Program.Node
 	Participants []func() sim.Node                    // n2, n3 and so on; at least 2
 	Client       func(args ...string) func() sim.Node // the Node method of guest.Func(GuestCommitClient(…))
-	Timeout      time.Duration                        // how long the coordinator waits for votes, which paces the clients
+	Timeout      time.Duration                        // how long the coordinator waits for votes; the clients' timing is based on it
 }
 
 const commitMaker = "GuestCommitClient"
 
-// Config returns Standard, and checks that each transaction commits everywhere or nowhere, that none stays in doubt,
-// and that a new one commits after the faults.
+// Config returns [simtest.Standard] with checks that each transaction commits everywhere or nowhere, that none stays in
+// doubt, and that a new one commits after the faults.
 func (c GuestTwoPhaseCommit) Config() simtest.Config {
 	s := c.settings()
 	cfg := audited(s.node(c.Client, auditing))
@@ -41,7 +41,7 @@ func (c GuestTwoPhaseCommit) Config() simtest.Config {
 	return cfg
 }
 
-// Build adds the servers, clients and invariants to a world without other servers.
+// Build adds the servers, clients and invariants to a world, which must have no other servers.
 func (c GuestTwoPhaseCommit) Build(w *sim.World) {
 	w.Internals().State().Kit = true
 	s := c.settings()
@@ -67,10 +67,13 @@ func (c GuestTwoPhaseCommit) settings() settings {
 
 // GuestCommitClient returns the main function of the clients of a [GuestTwoPhaseCommit], for guest.Func.
 //
-// Both functions get the host name of a server and the id of a transaction, such as "c2.7". With run, the coordinator
-// begins that transaction, for example one that writes the key id at each participant. It returns Committed, Aborted or
-// an error, and is called once for each id. After the faults, read asks a participant for its outcome. It returns
-// Unknown for a transaction that has left no trace.
+// Both functions get the host name of a server and the id of a transaction, such as "c2.7".
+//
+// The function run asks the coordinator to execute the transaction, which might write the key id at each participant.
+// It is called once for each id, and returns Committed, Aborted or an error.
+//
+// The function read asks a participant for the outcome of the transaction, after the faults have healed. It returns
+// Unknown if the participant has no record of it.
 func GuestCommitClient(run, read func(ctx context.Context, server, id string) (TxState, error)) func() {
 	return func() {
 		c := commitClient{process: startProcess(commitMaker), run: run, read: read}

@@ -18,9 +18,9 @@ const kvMaker = "GuestKVClient"
 
 // GuestKVClient returns the main function of the clients of a [GuestRaft], for guest.Func.
 //
-// The call sends an operation once, to the server with a host name such as n2. After an error the client turns to
-// the next server. An error means that a write may have taken effect, unless guest.Refused wraps it. The keys are
-// k1, k2 and k3, and those of [GuestRaft.ExtraKeys].
+// The function call sends an operation once, to the server with the given host name, such as n2. After an error the
+// client tries the next server. An error means that a write may have taken effect, unless guest.Refused wraps it. The
+// keys are k1, k2 and k3, and those of [GuestRaft.ExtraKeys].
 func GuestKVClient(call func(ctx context.Context, server string, id history.ID, op ops.Op) (ops.Result, error)) func() {
 	return func() {
 		c := kvClient{process: startProcess(kvMaker), call: call, seen: kv.Seen{}}

@@ -19,7 +19,7 @@ import (
 type GuestLock struct {
 	Servers []func() sim.Node                    // n1, n2 and so on, from guest.Program.Node
 	Client  func(args ...string) func() sim.Node // the Node method of guest.Func(GuestLockClient(…))
-	Lease   time.Duration                        // how long a lease lasts, which paces the clients
+	Lease   time.Duration                        // how long a lease lasts; the clients' timing is based on it
 }
 
 const lockMaker = "GuestLockClient"
@@ -30,8 +30,9 @@ const workloadLeases = 10
 // pollsPerLease is how often a holder asks whether its lease is valid.
 const pollsPerLease = 100
 
-// Config returns Standard, and checks that the lock has one holder, that tokens increase, and that the lock becomes
-// available again. Clocks are exact until you add the skew that your leases allow for.
+// Config returns [simtest.Standard] with checks that the lock has at most one holder, that tokens increase, and that
+// the lock becomes available again. Clocks are exact; use [simtest.Config.WithClockSkew] to add the skew that your
+// leases tolerate.
 func (l GuestLock) Config() simtest.Config {
 	s := l.settings()
 	cfg := audited(s.node(l.Client, auditing))
@@ -79,9 +80,9 @@ func (l GuestLock) settings() settings {
 
 // GuestLockClient returns the main function of the clients of a [GuestLock], for guest.Func.
 //
-// Each attempt to take the lock gets a new client from open, with a name that no other has. The previous client is
-// then closed, if it is an io.Closer, and so is the last. A lock without fencing tokens returns the token 0. Valid is
-// also called while another goroutine waits in Renew.
+// For each attempt to take the lock, open is called with a unique owner name, and returns a new client. A client that
+// is an io.Closer is closed when the next one replaces it, or at the end. A lock without fencing tokens returns the
+// token 0. Valid may be called while another goroutine waits in Renew.
 func GuestLockClient(open func(owner string) LockClient) func() {
 	return func() {
 		h := guestHolder{process: startProcess(lockMaker), open: open}

@@ -16,22 +16,25 @@ import (
 
 // GuestRaft adapts an existing key-value store on Raft, in which all servers vote. Mix, Retries and ExtraKeys are optional.
 //
-// Raft's invariants read the guest.State of the servers, whose fields docs/own-protocol.md lists. Without one, the test
-// checks only the history and progress, which fits any store that needs a majority, such as one on Paxos.
+// Raft's invariants read the guest.State of the servers, whose fields docs/own-protocol.md lists. If the servers have
+// no guest.State, the test checks only the history and progress. That suits any store that needs a majority, such as
+// one based on Paxos.
 type GuestRaft struct {
 	Servers []func() sim.Node                    // n1, n2 and so on, from guest.Program.Node; at least 2
 	Client  func(args ...string) func() sim.Node // the Node method of guest.Func(GuestKVClient(…))
-	Timeout time.Duration                        // the longest election timeout, which paces the clients
+	Timeout time.Duration                        // the longest election timeout; the clients' timing is based on it
 	Mix     kv.Mix                               // the weights of the operations; zero means get and put
 
-	// Retries is for servers that apply each id only once. A write of unknown outcome is then sent again.
+	// Retries makes the clients resend a write of unknown outcome. Set it only if the servers apply each id at most
+	// once.
 	Retries bool
 
-	// ExtraKeys lets the state grow. One more client writes so many keys from k4 on, once each, and the audit reads them.
+	// ExtraKeys makes the store larger. An additional client writes that many more keys, from k4 on, once each. They
+	// are read back at the end of the run.
 	ExtraKeys int
 }
 
-// Config returns Standard, and checks that the history is linearizable and that a majority makes progress.
+// Config returns [simtest.Standard] with checks that the history is linearizable, and that a majority makes progress.
 func (r GuestRaft) Config() simtest.Config {
 	s := r.settings()
 	cfg := audited(s.node(r.Client, auditing))
@@ -40,7 +43,7 @@ func (r GuestRaft) Config() simtest.Config {
 	return cfg
 }
 
-// Build adds the servers, clients and invariants to a world without other servers.
+// Build adds the servers, clients and invariants to a world, which must have no other servers.
 func (r GuestRaft) Build(w *sim.World) {
 	w.Internals().State().Kit = true
 	s := r.settings()

@@ -14,23 +14,25 @@ import (
 type Lock struct {
 	Server  func() sim.Node              // called at every boot
 	Servers int                          // 0 means 1
-	Lease   time.Duration                // how long a lease lasts, which paces the clients
+	Lease   time.Duration                // how long a lease lasts; the clients' timing is based on it
 	Client  func(p *sim.Proc) LockClient // called at every boot of a client
 
-	// MaxStall is for how long a healthy service may grant the lock to none of the clients that ask. 0 means 30 leases.
+	// MaxStall is the longest time that a service without faults may go without granting the lock, while clients ask
+	// for it. 0 means 30 times Lease.
 	MaxStall time.Duration
 
-	// Sizes lists values of Servers, of which each seed chooses one. It has no effect if Servers is set.
+	// Sizes lists numbers of servers, and each seed chooses one. It has no effect if Servers is set.
 	Sizes []int
 }
 
 // LockClient is the client side of one lock. Acquire, Renew and Release may block the client's Proc for a limited
 // time. They return false after a refusal or a timeout.
 type LockClient interface {
-	// Acquire tries to take the lock. Each new holder must get a larger token, from 1; a guest's may always be 0.
+	// Acquire tries to take the lock. Tokens begin at 1, and each new holder must get a larger one. A [GuestLock]
+	// without fencing tokens may always return 0.
 	Acquire() (token uint64, ok bool)
 
-	// Renew tries to extend the lease, with the same token. Without renewals, it returns false.
+	// Renew tries to extend the lease, with the same token. If the lock has no renewals, it returns false.
 	Renew() bool
 
 	// Release tries to give the lock back, and is not retried. Once Valid is false, it may or may not be called.
@@ -42,9 +44,9 @@ type LockClient interface {
 	Valid() bool
 }
 
-// Config returns Standard, and checks that tokens increase and that the lock becomes available again,
-// both while its clients live and afterwards.
-// Clocks are exact until you add the skew that your leases allow for.
+// Config returns [simtest.Standard] with checks that tokens increase, and that the lock becomes available again, both
+// while the clients run and after they have ended. Clocks are exact; use [simtest.Config.WithClockSkew] to add the skew
+// that your leases tolerate.
 func (l Lock) Config() simtest.Config {
 	sizing := l.sizing()
 	l = l.complete()

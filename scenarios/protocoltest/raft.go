@@ -17,8 +17,8 @@ import (
 type Raft struct {
 	Server  func() sim.Node // called at every boot
 	Servers int             // at least 2; 0 means 3, or 5 if the voters change
-	Timeout time.Duration   // the longest election timeout, which paces the clients
-	Mix     kv.Mix          // the weights of the operations; zero means all five kinds
+	Timeout time.Duration   // the longest election timeout; the clients' timing is based on it
+	Mix     kv.Mix          // the weights of the operations; zero means all five kinds in kv.Mix
 
 	// Call sends an operation to one server, and waits for a limited time. It returns false after a timeout or a
 	// refusal. The client then retries at the next server, with the same id.
@@ -27,35 +27,37 @@ type Raft struct {
 	// State reads a server after each of its steps. The step for sim.Boot must recover the term, vote and log.
 	State func(server sim.Node) RaftState
 
-	// ReadsLocally is for leader leases. It reports whether the server would answer a read now without asking
-	// the others, by its own clock. That must be false by the time that another leader is elected.
+	// ReadsLocally is for servers with leader leases. It reports whether the server, going by its own clock, would now
+	// answer a read without asking the others. That must be false by the time another leader is elected.
 	ReadsLocally func(server sim.Node) bool
 
 	Growth Growth
 
-	// ChangeVoter asks one server to add or remove a voter, and SetVoters to replace them all, as by joint consensus.
-	// Each waits for a limited time. After false, the operator tries again, at any server. Operators keep three voters,
-	// but their requests race: a leader must refuse one that would leave fewer than two.
+	// ChangeVoter asks one server to add or remove a voter. SetVoters asks it to replace all voters, as in joint
+	// consensus. Each waits for a limited time. The test adds clients that call them, and that retry at any server
+	// after false. Each of these clients tries to keep at least three voters, but their requests can race. A leader
+	// must therefore refuse a change that would leave fewer than two.
 	ChangeVoter func(p *sim.Proc, to, server sim.NodeID, add bool) (ok bool)
 	SetVoters   func(p *sim.Proc, to sim.NodeID, voters []sim.NodeID) (ok bool)
 
-	// VotersAt is for servers that use a configuration as soon as it is in their log. It returns that of an entry
-	// after SnapshotIndex, or nil for another kind of entry. The index 0 stands for the server's initial voters.
+	// VotersAt is for servers that use a configuration as soon as it is in their log. It returns the configuration in
+	// the log entry at index, or nil if that is another kind of entry. The index is above SnapshotIndex, or it is 0 to
+	// ask for the server's initial voters.
 	VotersAt func(server sim.Node, index uint64) (voters, outgoing []sim.NodeID)
 
 	// TransferLeadership asks one server to make target the leader. It waits and returns like ChangeVoter.
 	TransferLeadership func(p *sim.Proc, to, target sim.NodeID) (ok bool)
 
-	// Sizes lists values of Servers, of which each seed chooses one. It has no effect if Servers is set.
-	// List 3, 4 and 5. With three servers one reply makes a majority.
-	// Only an even number reveals a server that takes half of the votes for a majority.
+	// Sizes lists numbers of servers, and each seed chooses one. It has no effect if Servers is set.
+	// A good list is 3, 4 and 5. Three servers hide some bugs, because a single reply already makes a majority.
+	// Only an even number reveals a server that mistakes half of the votes for a majority.
 	Sizes []int
 }
 
 // RaftState is the state in a server's memory. Indexes count from 1, and terms from 0 or 1.
 type RaftState struct {
 	Term          uint64
-	VotedFor      sim.NodeID // in Term; 0 means no vote
+	VotedFor      sim.NodeID // the vote in the current term; 0 means no vote
 	Leader        bool
 	CommitIndex   uint64
 	LastIndex     uint64
@@ -64,13 +66,13 @@ type RaftState struct {
 	// TermAt returns the term of an entry, from max(1, SnapshotIndex) to LastIndex.
 	TermAt func(index uint64) uint64
 
-	// With ChangeVoter or SetVoters: whose votes the server counts, in any order.
+	// Voters lists the servers whose votes count, in any order. It is needed only with ChangeVoter or SetVoters.
 	Voters   []sim.NodeID
 	Outgoing []sim.NodeID // in a joint configuration, the old voters
 }
 
-// Config returns Standard, and checks that the history is linearizable and that a majority makes progress.
-// If the voters change, all servers stay healthy for that check.
+// Config returns [simtest.Standard] with checks that the history is linearizable, and that a majority makes progress.
+// If the voters can change, the check of progress keeps all servers healthy.
 func (r Raft) Config() simtest.Config {
 	store, least := r.store(), 2
 	cfg := store.config()
@@ -85,7 +87,7 @@ func (r Raft) Config() simtest.Config {
 	return cfg
 }
 
-// Build adds the servers, clients and invariants to a world without other servers.
+// Build adds the servers, clients and invariants to a world, which must have no other servers.
 func (r Raft) Build(w *sim.World) {
 	w.Internals().State().Kit = true
 	r.Servers = r.sizing().in(w)

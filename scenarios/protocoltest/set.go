@@ -18,19 +18,20 @@ import (
 type Set struct {
 	Server     func() sim.Node // called at every boot
 	Servers    int             // at least 2; 0 means 3
-	Timeout    time.Duration   // the interval of gossip or retries, which paces the clients
+	Timeout    time.Duration   // the interval of gossip or retries; the clients' timing is based on it
 	RemoveWins bool            // a remove wins over a concurrent insert; otherwise the insert wins
-	InsertOnce bool            // no item is inserted twice, or removed at a server that has not shown it
+	InsertOnce bool            // clients insert each item only once, and remove it only at a server that has shown it
 
 	// Call sends an ops.Insert, ops.Remove or ops.Members to one server, and waits for a limited time. It returns false
 	// if the outcome is unknown, and is not retried. Only the value of an ops.Members is used.
 	Call func(p *sim.Proc, to sim.NodeID, id history.ID, op ops.CRDT) (value ops.CRDTValue, ok bool)
 
-	// Sizes lists values of Servers, of which each seed chooses one. It has no effect if Servers is set.
+	// Sizes lists numbers of servers, and each seed chooses one. It has no effect if Servers is set.
 	Sizes []int
 }
 
-// Config returns Standard with an audit that reads every server, and [replicated.AddWins] or [replicated.RemoveWins].
+// Config returns [simtest.Standard] with the checker [replicated.AddWins] or [replicated.RemoveWins]. At the end of
+// each run, a client reads the set from every server.
 func (s Set) Config() simtest.Config {
 	sizing := s.sizing()
 	s = s.complete()
@@ -44,7 +45,7 @@ func (s Set) Config() simtest.Config {
 	return cfg
 }
 
-// Build adds the servers, and one client for each, to a world without other servers.
+// Build adds the servers, and one client for each, to a world, which must have no other servers.
 func (s Set) Build(w *sim.World) {
 	w.Internals().State().Kit = true
 	s.Servers = s.sizing().in(w)

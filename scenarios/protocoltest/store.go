@@ -15,13 +15,14 @@ import (
 	"distsim/sim/simtest"
 )
 
-// Store adapts any replicated key-value store, such as one on Paxos or a chain. Server, Timeout and Call are required.
+// Store adapts any replicated key-value store, such as one based on Paxos or chain replication.
+// Server, Timeout and Call are required.
 type Store struct {
 	Server  func() sim.Node // called at every boot
 	Servers int             // at least 2; 0 means 3
 	Quorum  int             // how many healthy servers it needs to make progress; 0 means a majority
-	Timeout time.Duration   // the longest timeout of a failover or a retry, which paces the clients
-	Mix     kv.Mix          // the weights of the operations; zero means all five kinds
+	Timeout time.Duration   // the longest timeout of a failover or a retry; the clients' timing is based on it
+	Mix     kv.Mix          // the weights of the operations; zero means all five kinds in kv.Mix
 	Growth  Growth
 
 	// Call sends an operation to one server, and waits for a limited time. It returns false after a timeout or a
@@ -31,22 +32,22 @@ type Store struct {
 	// NoLog leaves out [sim.ReplicasAgree], for servers that do not call [sim.Env.Applied].
 	NoLog bool
 
-	// Sizes lists values of Servers, of which each seed chooses one. It has no effect if Servers is set.
-	// A Quorum that is set counts for three servers, and keeps that share of the others.
+	// Sizes lists numbers of servers, and each seed chooses one. It has no effect if Servers is set.
+	// With Sizes, give Quorum for three servers. Other sizes need the same fraction, rounded up.
 	Sizes []int
 }
 
-// Growth is how the state of a store grows. Clients compete for the keys k1 and k2. In one seed of four they also
-// write 20 further keys, once each, and the audit reads those.
+// Growth controls how much data the clients write. They compete for the keys k1 and k2. In one seed of four they also
+// write 20 more keys, once each, which are read back at the end of the run.
 type Growth struct {
 	Off        bool // only k1 and k2 are used
-	ValueBytes int  // pads the values of the further keys to this length, so that a snapshot has several chunks
+	ValueBytes int  // pads the values of the extra keys to this length, so that a snapshot has several chunks
 }
 
 // If one failover in ten succeeds, this many all fail with a probability below 1e-9.
 const failovers = 200
 
-// Config returns Standard, and checks that the history is linearizable and that a quorum makes progress.
+// Config returns [simtest.Standard] with checks that the history is linearizable, and that a quorum makes progress.
 func (s Store) Config() simtest.Config {
 	complete := s.complete("Store")
 	cfg := complete.config()
@@ -54,7 +55,7 @@ func (s Store) Config() simtest.Config {
 	return cfg
 }
 
-// Build adds the servers, clients and invariants to a world without other servers.
+// Build adds the servers, clients and invariants to a world, which must have no other servers.
 func (s Store) Build(w *sim.World) {
 	w.Internals().State().Kit = true
 	size := s.sizing().in(w)

@@ -12,9 +12,9 @@ import (
 	"pgregory.net/rapid"
 )
 
-// Check is a property-based test. For each check rapid draws a seed, which has the same run as in [Run]: with
-// [Standard], that includes scenes, rounds, patterns and aimed faults. A failure is shrunk
-// and reported like a failing seed. It is saved in testdata/sim/<Test>, and runs first until it passes.
+// Check is a property-based test. For each check rapid draws a seed, which has the same faults and the same run as in
+// [Run]. A failure is shrunk and reported like a failing seed. It is saved in testdata/sim/<Test>, and runs first until
+// it passes.
 //
 // With Standard it searches as long as Run does, unless -rapid.checks, RAPID_CHECKS or -short sets the number of checks.
 // So does a scenarios.Protocol. Any other Config, or one with up to 100 Seeds, gets rapid's 100. Without -rapid.seed, every go test makes different

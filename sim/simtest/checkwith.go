@@ -16,12 +16,12 @@ import (
 	"distsim/sim/run"
 )
 
-// CheckWith is [Check] for a world that depends on an input, such as the size of the cluster, its settings and the
-// operations of its clients. Each check draws an input from your generator, and runs it with the faults of ten seeds.
-// With Config.Adapt, the time scale is measured for each input.
+// CheckWith is like [Check], for a world that depends on an input, such as the size of the cluster or the operations of
+// its clients. Each check draws an input from your generator, and runs it with the faults of ten seeds. With
+// Config.Adapt, the protocol's timeouts are measured for each input.
 //
-// The input and the faults of a failure shrink together. The plan stores the input as JSON, in the parameter input, so it
-// needs exported fields. SIM_PLAN and simctl then replay the plan without rapid.
+// After a failure, the input and the faults shrink together. The plan stores the input as JSON in its parameter
+// "input", so the type In needs exported fields. SIM_PLAN and simctl can then replay the plan without rapid.
 func CheckWith[In any](t *testing.T, cfg Config, inputs *rapid.Generator[In], build func(w *sim.World, in In)) {
 	t.Helper()
 	if cfg.System != nil || inputs == nil || build == nil {

@@ -12,8 +12,9 @@ import (
 	"pgregory.net/rapid"
 )
 
-// Cluster is what the actions of [CheckStateMachine] act on. Each action adds to a plan. Only Advance and Do let time pass,
-// apart from a microsecond between two actions. World and Do run the plan so far from its start, so they cost a run each.
+// Cluster is the system that the actions of [CheckStateMachine] control. Its methods add operations and faults to a
+// plan. Only Advance and Do let time pass, apart from a microsecond between two actions. World and Do rerun the plan
+// from its start, so each call of them costs a whole run.
 type Cluster[Op any] struct {
 	t       *rapid.T
 	search  *search
@@ -43,7 +44,8 @@ func (c *Cluster[Op]) next() sim.Time {
 	return c.now
 }
 
-// Start has a client begin an operation, after its earlier ones. It does not wait, so operations can overlap.
+// Start makes a client begin an operation, once it has finished its earlier ones. Start does not wait, so the
+// operations of different clients can overlap.
 func (c *Cluster[Op]) Start(client sim.NodeID, op Op) {
 	c.t.Helper()
 	if !client.IsClient() || client.Ordinal() > c.machine.Clients {
@@ -57,8 +59,9 @@ func (c *Cluster[Op]) Start(client sim.NodeID, op Op) {
 	c.calls = append(c.calls, call[Op]{At: c.next(), Client: client.Ordinal(), Op: op})
 }
 
-// Do is Start that lets time pass until the client has finished, but no longer than limit. It returns the last operation
-// that Perform has recorded for op. Its outcome is unknown if it is still open, or has not begun.
+// Do is like Start, but lets time pass until the client has finished, or at most for limit. It returns the last history
+// entry that StateMachine.Perform has recorded for op. The outcome is unknown if the operation is still open, or has
+// not begun.
 func (c *Cluster[Op]) Do(client sim.NodeID, op Op, limit time.Duration) history.Op {
 	c.t.Helper()
 	c.Start(client, op)
@@ -128,11 +131,11 @@ func (c *Cluster[Op]) healEach(matches func(faults.Fault) bool) {
 	}
 }
 
-// Heal ends all faults: partitions heal, crashed nodes restart, and clocks lose their offsets and run true again.
+// Heal ends all faults: partitions heal, crashed nodes restart, and clocks are exact again.
 func (c *Cluster[Op]) Heal() { c.healEach(func(faults.Fault) bool { return true }) }
 
-// Partition cuts the links between groups of nodes, in place of the earlier partitions. Nodes in no group reach all.
-// With fewer than two groups that have a node, it only heals.
+// Partition cuts the links between groups of nodes, and replaces any earlier partition. A node that is in no group can
+// reach all others. If fewer than two groups have a node, Partition only heals the earlier partition.
 func (c *Cluster[Op]) Partition(groups ...[]sim.NodeID) {
 	c.t.Helper()
 	c.healEach(func(f faults.Fault) bool { return f.Kind() == "partition" })
@@ -161,8 +164,8 @@ func (c *Cluster[Op]) Restart(id sim.NodeID) {
 	})
 }
 
-// Skew has the clocks of a node run fast by driftPPM parts per million, and sets its wall clock ahead by offset, in place
-// of its earlier skew. Negative values mean slow and behind.
+// Skew makes the clocks of a node run fast by driftPPM parts per million, and sets its wall clock ahead by offset.
+// Negative values make them slow and behind. It replaces the node's earlier skew.
 func (c *Cluster[Op]) Skew(id sim.NodeID, driftPPM int64, offset time.Duration) {
 	c.t.Helper()
 	c.healEach(func(f faults.Fault) bool {
@@ -180,7 +183,7 @@ func (c *Cluster[Op]) Skew(id sim.NodeID, driftPPM int64, offset time.Duration) 
 
 func isOnly(t faults.Target, id sim.NodeID) bool { return slices.Equal(t.Nodes, []sim.NodeID{id}) }
 
-// World is the world as it is now, to be read: its nodes, their views and the history.
+// World returns the world in its current state, so that you can read its nodes, their views and the history.
 func (c *Cluster[Op]) World() *sim.World {
 	c.t.Helper()
 	return c.runSoFar(func(*sim.World, []*performer[Op]) {})

@@ -1,5 +1,12 @@
-// Package simtest runs a simulated system under go test. Each seed is a subtest, and a failing
-// seed is saved as a plan that replays the failure exactly.
+// Package simtest runs a simulated system under go test. Start with these names:
+//
+//   - [Standard] returns a [Config] with the faults that a crash-tolerant protocol should survive.
+//   - [Linearizable] returns a checker for what the clients have observed. Assign it to Config.Judge.
+//   - [Check] tests the system with seeds that the property-testing library rapid draws.
+//   - [Run] tests it with the seeds 1, 2, 3 and so on, each as a subtest.
+//
+// A seed decides all faults and timings of one run. If a run fails, the test saves it as a plan: a YAML file that
+// replays the failure exactly.
 //
 //	func TestRegister(t *testing.T) {
 //		cfg := simtest.Standard()
@@ -27,7 +34,8 @@
 // a liveness phase between the two. A run fails if:
 //
 //   - an invariant is violated; invariants are checked after every event
-//   - Config.Check or Config.Judge reports a violation, or a checker is inconclusive; 1 run in 20 may exceed its budget
+//   - Config.Check or Config.Judge reports a violation, or a checker is inconclusive (1 run in 20 may exceed
+//     the checker's budget)
 //   - the code panics, or virtual time stops advancing
 //   - the test calls t.Error or t.Fatal, which it may also do inside a Proc
 //
@@ -42,12 +50,13 @@
 // network without randomness, prints that counterexample, and saves it as seed-<N>-small.yaml.
 // Each plan gets an HTML report beside it.
 //
-// Saved plans run first next time, and seeds run only if all of them pass. While a shrunk plan
-// fails, its original does not run. A saved plan that fails is shrunk and explained like a seed.
-// One that passes stays as a regression test until you delete it.
+// The next time, the saved plans run first, and the seeds run only if all of those pass. As long as a shrunk plan
+// fails, the plan that it was made from is skipped. A saved plan that fails is shrunk and explained like a seed. One
+// that passes stays as a regression test until you delete it.
 //
-// With Config.KeepGoing all seeds run, and one failure of each cause is reported. Failures whose causes are listed in
-// testdata/sim/<Test>/known.txt are counted, and do not fail the test. A failing test prints the lines for that file.
+// With Config.KeepGoing, all seeds run. The test groups the failures by cause, and reports one of each group. To
+// tolerate a known bug, list its cause in testdata/sim/<Test>/known.txt: such failures are counted, but do not fail the
+// test. A failing test prints the lines for that file.
 //
 // simctl can also run, hunt, replay and serve the system of a test: simctl hunt --test ./store.TestRegister.
 //
@@ -57,23 +66,23 @@
 //	SIM_SEEDS=1-500  run only these seeds (500 means 1-500), and no saved plans
 //	SIM_TIME=10m     run seeds for this long, from 1 or from the start of SIM_SEEDS
 //	SIM_CPU_TIME=10m the same in CPU time
-//	SIM_SHARD=2/4    of the seeds, run every 4th from seed 2 on
+//	SIM_SHARD=2/4    run every 4th seed, beginning with seed 2
 //	SIM_PLAN=FILE    run only this plan, and print a transcript; fails if the same
 //	                 build recorded a different trace hash
 //	SIM_BREAK=126    with SIM_PLAN, in a debugger: stop before the step that begins
 //	                 at this trace record
 //	SIM_SHRINK=30s   the budget for shrinking, counted as a million trace records
-//	                 per second; 3s by default, and with guests 20s, which pays for
-//	                 at least 60 reruns; 0 turns shrinking off
+//	                 per second; the default is 3s, or with guests 20s and at least
+//	                 60 reruns; 0 turns shrinking off
 //	SIM_KEEP_GOING=1 go on after a failure, as with Config.KeepGoing; 0 turns that off
 //	SIM_NO_FAULTS=1  run seed 1 without faults
 //	SIM_KNOWN=0      ignore the file of known causes
-//	SIM_CHECKPOINTS=off  do without the cache of boots; a size such as 8GiB is its limit
+//	SIM_CHECKPOINTS=off  do not cache booted guests; a size such as 8GiB limits that cache
 //
 // # Generated plans
 //
-// [Check] works like [Run], but rapid draws the seeds. [CheckWith] draws inputs of your own too, and
-// [CheckStateMachine] every operation and fault. [Fuzz] lets go test -fuzz generate the plans.
+// [Check] works like [Run], but rapid draws the seeds. With [CheckWith], rapid also draws inputs of your own. With
+// [CheckStateMachine], it draws every operation and fault. [Fuzz] lets go test -fuzz generate the plans.
 //
 //	func TestRegisterUnderAnyPlan(t *testing.T) {
 //		simtest.Check(t, cfg, cluster)
@@ -85,8 +94,8 @@
 //
 // # Assertions and invariants
 //
-// [View], [Trace] and [History] make assertions in a test or, through [Asserts], in Config.Check.
-// Trace needs Config.Records.
+// [View], [Trace] and [History] make assertions about a run. Call them in a test, or wrap them in [Asserts] for
+// Config.Check. Trace needs Config.Records.
 //
 //	simtest.View(t, w, n1).Want("role", "leader", "term", 3)
 //	simtest.Trace(t, w).Sent("raft.Append").From(n1).Lost().Want(2)

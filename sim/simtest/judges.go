@@ -14,9 +14,9 @@ import (
 //
 //	cfg.Judge = simtest.Judges(simtest.Linearizable(spec.KV()), service.ExactlyOnce)
 //
-// [Linearizable] and our other checkers that reject operations of other types, such as those of isolation, get only
-// their own. If that leaves one of them nothing to check although operations succeeded, the result is inconclusive.
-// An operation that every checker rejects is still an error.
+// Some built-in checkers, such as [Linearizable] and those for transactions, accept only operations of their own type.
+// Judges gives each of them only those operations. If one then has nothing to check although operations succeeded, the
+// result is inconclusive. An operation that no checker accepts is an error.
 func Judges(judges ...Judge) Judge {
 	return func(h []history.Op) (all []checker.Result, err error) {
 		if len(judges) == 0 || slices.ContainsFunc(judges, func(j Judge) bool { return j == nil }) {

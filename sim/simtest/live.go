@@ -13,7 +13,7 @@ import (
 // Live is a liveness check, for Config.Live. After the faults have healed, it keeps Servers
 // servers healthy, stops the others permanently (by a crash, a pause or isolation), and then
 // starts Probe. A run whose probe does not complete within Bound violates the property "progress".
-// It crashes no server if Config.Faults excludes a power loss.
+// If Config.Faults lists faults but rules out a power loss, the check stops servers without crashing them.
 type Live struct {
 	Servers int               // how many stay healthy, such as a majority; the seed chooses which
 	Bound   time.Duration     // time limit for the probe, after faults have stopped

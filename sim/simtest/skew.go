@@ -10,10 +10,12 @@ import (
 	"distsim/sim/run"
 )
 
-// WithClockSkew returns the Config with skewed clocks on every node, servers and clients alike. Each runs fast or slow by
-// up to driftPPM parts per million, and its wall clock is up to offset ahead or behind, on top of what it has drifted.
-// An offset begins and ends with a jump. Zero leaves that fault off. The bounds hold for each clock: two clocks can
-// differ by twice as much, and do so in the first four seeds and in a third of the others.
+// WithClockSkew returns the Config with skewed clocks on all servers and clients. Each clock runs fast or slow by up to
+// driftPPM parts per million. In addition, each wall clock jumps ahead or behind by up to offset, and later jumps back.
+// A zero argument turns that fault off.
+//
+// The limits apply to each clock, so two clocks can differ by twice as much. They do so in the first four seeds, and in
+// a third of the others.
 func (c Config) WithClockSkew(driftPPM int64, offset time.Duration) Config {
 	c = c.WithClockFaults(driftPPM, offset)
 	c.Faults.ClockSkew = true

@@ -11,33 +11,42 @@ import (
 	"distsim/sim"
 )
 
-// Standard returns a Config with every fault that a crash-tolerant protocol should survive:
-//
-//   - partitions of all shapes, and messages that are lost, duplicated, delayed and reordered;
-//   - crashes of any number of servers, in which unsynced writes are lost, torn or kept (of a minority, with [sim.View.Recovering]);
-//   - in guests, crashes that keep any of a write's sectors, or an append's size without its data, on ext4 and xfs in turn;
-//   - paused and slow processes, and stalled disks;
-//   - in guests, goroutines that stall for up to 20ms before a lock, channel, file or socket operation, and SIGTERM;
-//   - in guests, single TCP connections that are delayed or reset, and frozen processes whose sockets still answer;
-//   - between servers that are handlers, the omission of single types of messages, and stale duplicates;
-//   - for those, also short random schedules, for which a seed builds its world several times;
-//   - such faults aimed at the moment of a sync or a timeout;
-//   - paused clients, and faults that outlast the system's timers: with guests, up to a minute, or Faults.Long.
-//
-// Clocks are exact, unless you call [Config.WithClockSkew]. Disks keep what was synced, and clients
-// do not crash, unless you call [Config.WithClientCrashes]. No connection hangs for good, unless you call
-// [Config.WithDroppedConnections]. Latencies and the lengths of faults follow the protocol's timeouts; see Config.Adapt.
-// Set Judge, and run it:
+// Standard returns a Config with every fault that a crash-tolerant protocol should survive. Set its Judge, and pass it
+// to [Check] or [Run]:
 //
 //	cfg := simtest.Standard()
 //	cfg.Judge = simtest.Linearizable(spec.Register(0))
 //	simtest.Run(t, cfg, cluster)
 //
-// With guests, about one seed in three lets the servers run for minutes before the clients and faults begin, and each seed
-// has a budget for restarts, so that it costs at most about three runs without faults.
+// It injects these faults, some of them at the moment of a sync or a timeout:
 //
-// It has 3,000 seeds, but stops after about 40 seconds of CPU time, or halfway to go test's timeout, unless
-// Seeds is set to another number.
+//   - Partitions of all shapes, and messages that are lost, duplicated, delayed or reordered.
+//   - Crashes of any number of servers, in which unsynced writes are lost, torn or kept. If the servers use
+//     [sim.View.Recovering], only a minority crashes.
+//   - Paused and slow servers, paused clients, and stalled disks.
+//   - Faults that last longer than the system's timeouts.
+//
+// Between servers that are handlers, it also drops the messages of single types, and delivers old duplicates. Some
+// seeds try several short random schedules of events, and build their world once for each.
+//
+// Guests, which are existing programs that run as nodes, also get these faults:
+//
+//   - Crashes that keep only some sectors of a write, or the size of an append without its data. The seeds alternate
+//     between ext4 and xfs.
+//   - Goroutines that stall for up to 20ms before they use a lock, channel, file or socket.
+//   - SIGTERM, and frozen processes whose sockets still answer.
+//   - Single TCP connections that are delayed or reset.
+//
+// With guests, a long fault lasts up to a minute, or up to Faults.Long if you set that. About one seed in three lets
+// the servers run for minutes before the clients and faults begin. The number of restarts is limited, so that a seed
+// costs at most about as much as three runs without faults.
+//
+// Disks keep what was synced. Clocks are exact unless you call [Config.WithClockSkew], and clients do not crash unless
+// you call [Config.WithClientCrashes]. No connection hangs forever unless you call [Config.WithDroppedConnections].
+// Latencies and the lengths of faults follow the protocol's timeouts; see Config.Adapt.
+//
+// The test runs 3,000 seeds, but stops early after about 40 seconds of CPU time, or halfway to go test's timeout. If
+// you set Seeds to another number, all of them run.
 //
 // Later versions may add faults and change the runs of seeds. Saved plans replay as before.
 func Standard() Config {
@@ -75,10 +84,14 @@ const (
 	anyNumber     = 1 << 20 // of servers
 )
 
-// Without returns the Config without some kinds of faults, such as "duplicate" for a protocol that
-// assumes its transport removes duplicates. Without "crash" there is no "terminate" or "kill_child" either,
-// without "pause" no "freeze", and without "hold" no "hold_connection". Standard omits single types of messages
-// with "filter", but not without "loss" or "partition", or with a lower Faults.LossPPM. It panics if there is no such kind.
+// Without returns the Config without some kinds of faults, such as "duplicate" for a protocol that assumes its
+// transport removes duplicates. It panics if a kind does not exist.
+//
+// Removing a kind also removes its variants: "crash" removes "terminate" and "kill_child", "pause" removes "freeze",
+// and "hold" removes "hold_connection".
+//
+// Standard drops the messages of single types with the kind "filter". It stops doing so if you remove "filter", "loss"
+// or "partition", or lower Faults.LossPPM.
 func (c Config) Without(kinds ...faults.Kind) Config {
 	for _, k := range kinds {
 		if _, ok := faults.OfKind(k); !ok {
@@ -115,8 +128,9 @@ var variants = map[faults.Kind][]faults.Kind{
 	"hold":  {"hold_connection"},
 }
 
-// WithDroppedConnections returns the Config with TCP connections of guests that go silent for good, as when a NAT
-// forgets one or a proxy loses its backend; see [faults.DropConnection]. A program needs timeouts of its own to survive that.
+// WithDroppedConnections returns the Config with a further fault for guests: a TCP connection goes silent forever, as
+// when a NAT forgets it or a proxy loses its backend. A program needs its own timeouts to survive that. See
+// [faults.DropConnection].
 func (c Config) WithDroppedConnections() Config {
 	if !c.Faults.Allows("drop_connection") {
 		c.Faults.Kinds = append(slices.Clip(c.Faults.Kinds), "drop_connection")
@@ -124,8 +138,8 @@ func (c Config) WithDroppedConnections() Config {
 	return c
 }
 
-// WithClientCrashes returns the Config with clients that crash too. A client then starts from the beginning, and
-// its open operations stay unknown.
+// WithClientCrashes returns the Config with clients that crash too. A crashed client restarts from the beginning of its
+// code, and the outcome of its open operations stays unknown.
 func (c Config) WithClientCrashes() Config {
 	if !slices.Contains(c.Faults.ClientKinds, "crash") {
 		c.KeepClientPauses = len(c.Faults.ClientKinds) == 0
@@ -168,10 +182,10 @@ func (c Config) Protect(servers ...sim.NodeID) Config {
 	return c
 }
 
-// WithClockFaults returns the Config with server clocks that run fast or slow by up to driftPPM parts
-// per million, and wall clocks that are up to offset ahead or behind, on top of what they have drifted.
-// Zero leaves that fault off. The bounds hold for each clock: two clocks can differ by twice as much.
-// The clocks of clients stay exact, and the test warns if a client uses its clock. So prefer [Config.WithClockSkew].
+// WithClockFaults is like [Config.WithClockSkew], but skews only the clocks of servers. The clocks of clients stay
+// exact, and the test warns if a client uses its clock.
+//
+// Deprecated: Use [Config.WithClockSkew], which covers the clients too. Seeds then have other runs.
 func (c Config) WithClockFaults(driftPPM int64, offset time.Duration) Config {
 	c = c.Without("clock_drift", "clock_offset")
 	c.Faults.DriftPPM, c.Faults.Offset = driftPPM, offset

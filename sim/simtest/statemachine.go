@@ -23,16 +23,19 @@ type StateMachine[Op any] struct {
 	Perform func(p *sim.Proc, op Op)
 }
 
-// CheckStateMachine is [Check] for rapid's state machines. actions gets a new [Cluster] for each check, and calls
-// t.Repeat with actions that start operations, inject faults and advance the time. When it returns, all faults heal, the
-// clients finish, and the Config's checkers judge the run. Config.Faults does not apply: the actions are all the faults.
+// CheckStateMachine is like [Check], for rapid's state machine tests. For each check, the function actions gets a new
+// [Cluster]. It should call t.Repeat with actions that start operations, inject faults and advance the time. When it
+// returns, all faults heal, the clients finish, and the Config's checkers judge the run. Only the actions inject
+// faults, so Config.Faults has no effect.
 //
-// Clients that need more than Config.Quiet, by default an hour, fail it, unless Config.AllowWaiting is set. Config.Adapt
-// sees only the timers of idle servers. Without any, messages take 1 to 5ms, so set Config.Net for shorter timeouts.
+// The test fails if the clients need longer than Config.Quiet to finish, unless Config.AllowWaiting is set. The default
+// is an hour. Config.Adapt measures only the timers that the servers set while they are idle. If there are none,
+// messages take 1 to 5ms, so set Config.Net if your timeouts are shorter.
 //
-// rapid shrinks the actions of a failure, and they are saved as a plan. If they have failed an assertion, the plan also has
-// rapid's draws, and its replay calls actions with those. That holds only until you change what the actions draw; the test
-// then says so. A violation of Config.Judge or of an invariant replays without rapid, and gets an explanation.
+// After a failure, rapid shrinks the actions, and the test saves them as a plan. A violation of Config.Judge or of an
+// invariant replays without rapid, and gets an explanation. If an assertion in the actions has failed, the plan also
+// stores the values that rapid drew, and a replay calls actions with them. Once you change what the actions draw, those
+// values no longer fit, and the test says so.
 func CheckStateMachine[Op any](t *testing.T, cfg Config, m StateMachine[Op], actions func(t *rapid.T, c *Cluster[Op])) {
 	t.Helper()
 	switch {

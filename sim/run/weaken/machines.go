@@ -38,7 +38,7 @@ func machines(m faults.Model) []Weakening {
 	return all
 }
 
-// fewerWell leaves one server fewer well than progress is promised for.
+// fewerWell keeps one server fewer healthy than liveness requires.
 func fewerWell(s *run.System) (Weakening, bool) {
 	if s.Progress == nil {
 		return Weakening{}, false

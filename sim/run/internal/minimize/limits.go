@@ -77,7 +77,7 @@ func limitsOf(s Stage, ask *evidence.Minimize) *limits {
 		cutsServers: slices.ContainsFunc(faultkind.In[faults.Kind](faultkind.Cuts), m.Allows), // only with isolate does every planner cut off clients too
 		collided:    map[namedValue]bool{},
 	}
-	l.useWeather(false)
+	l.allowBackgroundLoss(false)
 	state := s.World.Internals().State()
 	for _, id := range append(s.World.Servers(), s.World.Clients()...) {
 		pause := faults.Pause{Target: faults.On(id)}
@@ -92,9 +92,10 @@ func limitsOf(s Stage, ask *evidence.Minimize) *limits {
 	return l
 }
 
-// useWeather says whether the losses and duplicates of the network itself count, beside those of faults. It reports whether
-// that changes anything. They are the last resort, since dozens of chance losses would stand for one partition.
-func (l *limits) useWeather(use bool) bool {
+// allowBackgroundLoss sets whether the search may use the losses and duplicates of the network itself, besides those of
+// faults. It reports whether that changes anything. They are the last resort, since dozens of random losses would take
+// the place of one partition.
+func (l *limits) allowBackgroundLoss(use bool) bool {
 	loses, duplicates := l.loses, l.duplicates
 	l.loses = !l.fifo && (l.model.Allows("loss") || use && l.net.Loss > 0)
 	l.duplicates = !l.fifo && (l.model.Allows("duplicate") || use && l.net.Duplicate > 0)

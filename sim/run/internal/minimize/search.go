@@ -99,11 +99,11 @@ func (s *search) repeats(list []step, wasCalm bool) bool {
 		s.base.Calm, s.skipsMessages = calm, skipsMessages
 		return s.fails(list, manner{exact: true, lucky: true, limit: unlimited})
 	}
-	s.useWeather(false)
+	s.allowBackgroundLoss(false)
 	switch {
 	case under(true, false):
 	case !wasCalm && under(false, false):
-	case !wasCalm && s.useWeather(true) && under(false, false):
+	case !wasCalm && s.allowBackgroundLoss(true) && under(false, false):
 	case !s.hasDeadlines() || !under(wasCalm, true):
 		return false
 	}
