@@ -39,8 +39,8 @@ func (m Model) inScenes(k Kind) bool {
 		slices.ContainsFunc(situations, func(s situation) bool { return s.kind == k && s.possible(m) }))
 }
 
-// Check returns an error if the derived faults are outside the bounds. A fault may be shorter than Least if an original
-// fault of its kind is as short.
+// Check returns an error if the derived faults are outside the bounds. A derived fault may be shorter than Least if one
+// of the original faults of the same kind is at least as short.
 func (b Bounds) Check(derived, original []Entry) error {
 	if b.Script {
 		return scripted(derived, original)

@@ -57,8 +57,8 @@ func (m Model) longest(id sim.Identity) time.Duration {
 	}
 }
 
-// OutsideModel returns an error if an override has forced a decision that neither the seed nor a fault within the model
-// could have caused.
+// OutsideModel returns an error if an [Override] has forced an outcome that cannot occur under the fault model m. An
+// example is a lost message, if the network loses none by itself and m allows no fault that drops messages.
 func (o *Overriding) OutsideModel(m Model) error { return o.Outside(m, kernel.Delays{}) }
 
 // Outside is like OutsideModel, but also accepts latencies up to those in d. It is not part of the API.
@@ -76,7 +76,7 @@ func (o *Overriding) Outside(m Model, d kernel.Delays) error {
 }
 
 // Impossible returns an error if an override has forced a duration that cannot occur. Such a duration lies between the
-// two ranges of a bimodal distribution, and no delay in d explains it.
+// two ranges of a bimodal distribution, and cannot be reached by adding a delay that d allows.
 func (o *Overriding) Impossible(d kernel.Delays, net sim.NetConfig, disk sim.DiskConfig) error {
 	for i, x := range o.list {
 		dist, added := o.among[i].Dist, time.Duration(0)

@@ -10,7 +10,8 @@ import (
 
 // This file has the faults of the cells of a fault matrix. Those of a cell are the same in its batch and in a run of its own.
 
-// AllowsCell reports whether the model allows a column of the fault matrix for a server. It is not part of the API.
+// AllowsCell reports whether the model allows the fault in one column of the fault matrix to be injected on a server.
+// It is not part of the API.
 func (m Model) AllowsCell(column matrix.Column, server sim.NodeID, w *sim.World) bool {
 	m = m.in(w)
 	stops := m.mayStop("crash") && !slices.Contains(m.Protected, server)

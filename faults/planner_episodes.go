@@ -21,8 +21,9 @@ type episodes struct {
 	planner *planner // nil: the faults are listed
 }
 
-// InstallEpisodes is like [Install], for a run that waits for recovery after each episode of faults. If listed is nil,
-// it generates the faults within the model. It is not part of the API.
+// InstallEpisodes is like [Install], for a run that injects a few faults at a time, and waits for the system to recover
+// from them. Each such group of faults is an episode. If listed is nil, it generates the faults within the model. It is
+// not part of the API.
 func InstallEpisodes(c *recovery.Checks, w *sim.World, listed []Entry, m Model, silent recovery.Silence) (*Installed, error) {
 	x := &episodes{}
 	for i := range listed {

@@ -18,9 +18,9 @@ import (
 // those at the start, which would order them differently among simultaneous events. So a scene acts
 // only at an instant at which the world has no other event, and with as many events as a replay has.
 
-// Generate chooses the faults of a run from the world's seed, within the model, and installs them.
-// With Model.Scenes the seed also chooses the planner. The fault phase must then be run by
-// [Installed.RunWhile].
+// Generate chooses the faults of a run from the world's seed, within the model, and installs them. With Model.Scenes,
+// the seed also chooses the planner, which is the strategy that generates the faults. Some planners choose faults
+// during the run, so you must then run the fault phase with [Installed.RunWhile].
 func Generate(m Model, w *sim.World, chaos time.Duration) (*Installed, error) {
 	return generate(m, w, chaos, nil)
 }
@@ -159,8 +159,8 @@ func (s *scenes) start() {
 	}
 }
 
-// RunWhile runs the fault phase. It is like [sim.World.RunWhile], but also lets the scenes planner inject faults, if
-// the run has one. If goOn is nil, it runs until the given time.
+// RunWhile runs the fault phase. It is like [sim.World.RunWhile], but also injects the faults that [Generate] leaves to
+// be chosen during the run. If goOn is nil, RunWhile runs until the given time.
 func (in *Installed) RunWhile(until sim.Time, goOn func() bool) bool {
 	switch {
 	case in.scenes != nil && !in.over && goOn == nil:

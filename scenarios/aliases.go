@@ -131,8 +131,8 @@ type Samples = engine.Samples
 //	go doc distsim/scenarios/engine.Scenario
 type Scenario = engine.Scenario
 
-// Setback is a defect of the code under test that ends a hunt because no single run can report it, such as a crash of
-// the whole process. See [engine.Setback].
+// Setback is a defect of the code under test that no single run can report, such as a crash of the whole process. It
+// ends the hunt. See [engine.Setback].
 type Setback = engine.Setback
 
 // Shrunk is a small run that fails in the same way as a larger one. See [engine.Shrunk].
@@ -147,8 +147,8 @@ type Spread = engine.Spread
 // Symptom is one way in which a run has failed. See [engine.Symptom].
 type Symptom = engine.Symptom
 
-// Threshold has the values of an experiment's parameter between which a measurement rises above 0. See
-// [engine.Threshold].
+// Threshold says where a measurement first rises above 0 in an experiment. It has the last value of the parameter
+// before that point, and the first value after it. See [engine.Threshold].
 type Threshold = engine.Threshold
 
 // Times has the median, the 99th percentile, the maximum and the sum of some durations. See [engine.Times].

@@ -1,7 +1,8 @@
 package sim
 
-// Activity counts the events of one node through which a fault can affect it. A fault during
-// which the relevant count did not grow had no effect. The counts are not part of the trace hash.
+// Activity counts how often a node has waited, run slowly or depended on its clocks. The counts show whether a fault
+// had any effect on the node. For example, a pause had no effect if Waits did not grow while it lasted. The counts are
+// not part of the trace hash.
 type Activity struct {
 	Waits      uint64 // messages, timers and sends held up by a paused or busy process
 	SlowSteps  uint64 // steps that took time

@@ -8,9 +8,9 @@ import (
 	"distsim/internal/kernel/display"
 )
 
-// Displayer is implemented by a node, or a part of one, that adds to its picture in the player of the HTML report. By
-// default the player draws only a node's view and timers. Display is called after each step, and only in a run that is
-// drawn. It must not change the node, or use its Env.
+// Displayer is implemented by a node, or a part of one, that shows extra information in the player, the animation in
+// the HTML report. By default the player draws only a node's view and timers. Display is called after each step, and
+// only in a run that is drawn. It must not change the node, or use its Env.
 type Displayer interface{ Display(d *Display) }
 
 // Display collects what the player draws for one node.

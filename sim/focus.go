@@ -1,7 +1,7 @@
 package sim
 
-// Focus returns a function, look, that inspects one node. That lets an invariant find the node and its own data about
-// it once, and not after every event.
+// Focus returns a function, look, that inspects one node. An invariant can thus look up the node, and the data that it
+// keeps for that node, once instead of after every event.
 //
 // Focus is called after the node's first event, and again whenever the node has booted or gone down. look is called
 // after that event and after every later event of the node. If look is nil, those events are skipped.

@@ -35,8 +35,8 @@ type LockClient interface {
 	// Renew tries to extend the lease, with the same token. If the lock has no renewals, it returns false.
 	Renew() bool
 
-	// Release tries to give the lock back, and is not retried. Once Valid is false, it may or may not be called.
-	// A client that crashes does not call it.
+	// Release tries to give the lock back, and is not retried. The test may or may not call Release after Valid has
+	// become false. A client that crashes does not call it.
 	Release() bool
 
 	// Valid reports whether the client may rely on its lease now, by its own clock. An invariant calls it too,

@@ -34,9 +34,9 @@ type Raft struct {
 	Growth Growth
 
 	// ChangeVoter asks one server to add or remove a voter. SetVoters asks it to replace all voters, as in joint
-	// consensus. Each waits for a limited time. The test adds clients that call them, and that retry at any server
-	// after false. Each of these clients tries to keep at least three voters, but their requests can race. A leader
-	// must therefore refuse a change that would leave fewer than two.
+	// consensus. Each waits for a limited time. The test adds clients that call them. If a call returns false, the
+	// client retries at any server. Each of these clients tries to keep at least three voters, but their requests can
+	// race. A leader must therefore refuse a change that would leave fewer than two.
 	ChangeVoter func(p *sim.Proc, to, server sim.NodeID, add bool) (ok bool)
 	SetVoters   func(p *sim.Proc, to sim.NodeID, voters []sim.NodeID) (ok bool)
 

@@ -32,8 +32,9 @@ type Store struct {
 	// NoLog leaves out [sim.ReplicasAgree], for servers that do not call [sim.Env.Applied].
 	NoLog bool
 
-	// Sizes lists numbers of servers, and each seed chooses one. It has no effect if Servers is set.
-	// With Sizes, give Quorum for three servers. Other sizes need the same fraction, rounded up.
+	// Sizes lists numbers of servers, and each seed chooses one. It has no effect if Servers is set. If you set Sizes,
+	// set Quorum to its value for a cluster of three servers. The test scales it in proportion for the other sizes, and
+	// rounds up.
 	Sizes []int
 }
 

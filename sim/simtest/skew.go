@@ -14,8 +14,8 @@ import (
 // driftPPM parts per million. In addition, each wall clock jumps ahead or behind by up to offset, and later jumps back.
 // A zero argument turns that fault off.
 //
-// The limits apply to each clock, so two clocks can differ by twice as much. They do so in the first four seeds, and in
-// a third of the others.
+// The limits apply to each clock, so two clocks can differ by twice as much. The first four seeds, and a third of the
+// others, use this largest difference.
 func (c Config) WithClockSkew(driftPPM int64, offset time.Duration) Config {
 	c = c.WithClockFaults(driftPPM, offset)
 	c.Faults.ClockSkew = true

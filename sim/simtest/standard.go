@@ -26,8 +26,8 @@ import (
 //   - Paused and slow servers, paused clients, and stalled disks.
 //   - Faults that last longer than the system's timeouts.
 //
-// Between servers that are handlers, it also drops the messages of single types, and delivers old duplicates. Some
-// seeds try several short random schedules of events, and build their world once for each.
+// Between servers that are handlers, it also drops the messages of one type while others arrive, and delivers old
+// duplicates. Some seeds try several short random schedules of events, and build their world once for each.
 //
 // Guests, which are existing programs that run as nodes, also get these faults:
 //
@@ -90,8 +90,8 @@ const (
 // Removing a kind also removes its variants: "crash" removes "terminate" and "kill_child", "pause" removes "freeze",
 // and "hold" removes "hold_connection".
 //
-// Standard drops the messages of single types with the kind "filter". It stops doing so if you remove "filter", "loss"
-// or "partition", or lower Faults.LossPPM.
+// Standard uses the kind "filter" to drop messages by their type. It stops doing so if you remove "filter", "loss" or
+// "partition", or lower Faults.LossPPM.
 func (c Config) Without(kinds ...faults.Kind) Config {
 	for _, k := range kinds {
 		if _, ok := faults.OfKind(k); !ok {
@@ -185,7 +185,8 @@ func (c Config) Protect(servers ...sim.NodeID) Config {
 // WithClockFaults is like [Config.WithClockSkew], but skews only the clocks of servers. The clocks of clients stay
 // exact, and the test warns if a client uses its clock.
 //
-// Deprecated: Use [Config.WithClockSkew], which covers the clients too. Seeds then have other runs.
+// Deprecated: Use [Config.WithClockSkew], which covers the clients too. After that change, the same seed gives a
+// different run.
 func (c Config) WithClockFaults(driftPPM int64, offset time.Duration) Config {
 	c = c.Without("clock_drift", "clock_offset")
 	c.Faults.DriftPPM, c.Faults.Offset = driftPPM, offset

@@ -21,7 +21,7 @@ type Weakening struct {
 	Shows string             // a one-line description of the change
 	Build func(w *sim.World) // builds the world without the assumption; replaces Weaken's build
 
-	Params []faults.Param // parameters of Config.System that remove the assumption; Build then adds to its world
+	Params []faults.Param // parameters of Config.System that remove the assumption; Build then adds to the world that Config.System builds
 }
 
 // Weakened is the result of [Weaken].
