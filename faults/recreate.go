@@ -8,15 +8,16 @@ import (
 )
 
 // Recreate replaces the containers of nodes, as a deployment or any restart in Kubernetes does. It stops each container
-// as `terminate` does. Healing starts a new container from the image. That keeps only the volumes and bind mounts of
-// the old one, whose contents are then durable.
+// as `terminate` does. Healing starts a new container from the image. The new container keeps only the volumes and bind
+// mounts of the old one. Their contents are then durable.
 //
 // In a Compose test the new container also gets another address, unless its service has an ipv4_address. A service
-// without an image keeps its files, and only changes its address. With KeepFiles, so does a service with an image.
+// without an image keeps its files, and only changes its address. With KeepFiles, a service with an image keeps its
+// files too.
 //
-// The fault reveals state that a service keeps outside its volumes, and callers that resolve its name only once. It can
-// fail a test only if the test lists this kind of fault. It skips nodes that would neither lose files nor change their
-// address.
+// The fault reveals state that a service keeps outside its volumes, and callers that resolve its name only once. It
+// skips nodes that would neither lose files nor change their address. To use it, list it among the test's faults. A
+// Compose test that does not list it may still try a new address, but reports a resulting failure only as a warning.
 type Recreate struct {
 	Target    Target
 	KeepFiles bool
