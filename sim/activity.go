@@ -1,7 +1,8 @@
 package sim
 
-// Activity counts the events of one node through which a fault can affect it. A fault during
-// which the relevant count did not grow had no effect. The counts are not part of the trace hash.
+// Activity counts how often a node has waited, run slowly or depended on its clocks. The counts show whether a fault
+// had any effect on the node. For example, a pause had no effect if Waits did not grow while it lasted. The counts are
+// not part of the trace hash.
 type Activity struct {
 	Waits      uint64 // messages, timers and sends held up by a paused or busy process
 	SlowSteps  uint64 // steps that took time
@@ -10,8 +11,8 @@ type Activity struct {
 	Timers     uint64 // timers that were running while the clock's rate was off
 }
 
-// Activity returns a node's counts, over all its incarnations. Counting may begin as late as the first
-// call, so only the difference between two calls has a meaning.
+// Activity returns a node's counts, summed over all its restarts. Counting may begin as late as the first call, so only
+// the difference between two calls is meaningful.
 func (w *World) Activity(id NodeID) Activity {
 	m := w.mustMachine(id)
 	for len(w.activity) <= m.index {
