@@ -99,7 +99,7 @@ func (g *Grader) assemble(ctx context.Context, e *Exercise, module string, code 
 	if err != nil {
 		return nil, err
 	}
-	files["go.mod"] = moduleLine.ReplaceAllLiteral(files["go.mod"], []byte("module "+module))
+	files["go.mod"] = moduleLine.Compiled().ReplaceAllLiteral(files["go.mod"], []byte("module "+module))
 	maps.Copy(files, code)
 	for name, text := range e.Files {
 		if !isCode(name) {
