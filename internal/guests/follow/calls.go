@@ -189,11 +189,18 @@ func UnreadGrant(t *sim.Trace, waiting []sim.NodeID, end uint64) []Remark {
 // denial matches an answer that says no, although it is no error of its protocol.
 var denial = lazyregexp.New(`(?i)\b(false|no|not|denied|refused|rejected|busy|held|taken|conflict)\b|^\W*(nil|null|(integer\W+)?0)\W*$`)
 
-// consent matches an answer that says yes, whatever else it has.
-var consent = lazyregexp.New(`(?i)\b(ok|granted|acquired|success)\W{1,3}true\b`)
+// outcomeField matches a field of an answer that says whether the request has succeeded.
+var outcomeField = lazyregexp.New(`(?i)\b(?:ok|granted|acquired|success)\W{1,3}(true|false)\b`)
 
-func isRefused(m *conns.Message) bool {
-	return m.Failed() || denial.MatchString(m.Answer) && !consent.MatchString(m.Answer)
+func isRefused(m *conns.Message) bool { return m.Failed() || saysNo(m.Answer) }
+
+// saysNo goes by the outcome fields of an answer, or by its words if it has none.
+func saysNo(answer string) bool {
+	fields := outcomeField.FindAllStringSubmatch(answer, -1)
+	if fields == nil {
+		return denial.MatchString(answer)
+	}
+	return slices.ContainsFunc(fields, func(m []string) bool { return strings.EqualFold(m[1], "false") })
 }
 
 // lastGrant is the latest request for a lock that is like a refused one, and that the same server has answered otherwise

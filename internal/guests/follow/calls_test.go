@@ -108,3 +108,17 @@ func TestFailedCallLastsUntilItsLastSyn(t *testing.T) {
 	tracetest.Rule(t, "n1 is down, so it gets no answer", tell)
 	tracetest.Want(t, tell(func(string) bool { return true }), `bytes to "log"`, "!meanwhile")
 }
+
+func TestAnswersThatSayNo(t *testing.T) {
+	for answer, want := range map[string]bool{
+		`200 OK`:                           false,
+		`200 OK busy`:                      true,
+		`200 OK {"ok":true,"held":true}`:   false,
+		`{Granted:true Reentrant:false}`:   false,
+		`{"success":true,"granted":false}`: true,
+	} {
+		if got := saysNo(answer); got != want {
+			t.Errorf("saysNo(%s) = %t, want %t", answer, got, want)
+		}
+	}
+}
