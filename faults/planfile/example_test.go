@@ -4,6 +4,7 @@ import (
 	"os"
 	"path/filepath"
 	"reflect"
+	"runtime"
 	"strings"
 	"testing"
 	"time"
@@ -191,7 +192,11 @@ func TestWriteIsWholeOrNotAtAll(t *testing.T) {
 	if len(left)+len(hidden) != 2 {
 		t.Errorf("left behind: %v %v", left, hidden)
 	}
-	if info, err := os.Stat(path); err != nil || info.Mode().Perm() != 0o644 {
+	mode := os.FileMode(0o644)
+	if runtime.GOOS == "windows" {
+		mode = 0o666 // that of any writable file
+	}
+	if info, err := os.Stat(path); err != nil || info.Mode().Perm() != mode {
 		t.Errorf("the file's mode is %v, %v", info.Mode(), err)
 	}
 	if _, err := Read(filepath.Join(dir, "none.yaml")); !os.IsNotExist(err) {

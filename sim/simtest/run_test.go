@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 	"strings"
 	"sync"
+	"syscall"
 	"testing"
 	"time"
 
@@ -104,7 +105,7 @@ func TestEnvironmentChoosesSeeds(t *testing.T) {
 		"SIM_SEED=seven":    `simtest: SIM_SEED=seven: want a number such as 7`,
 		"SIM_SEEDS=9-3":     "simtest: SIM_SEEDS=9-3: want a range",
 		"SIM_TIME=soon":     "simtest: SIM_TIME=soon: want a duration",
-		"SIM_PLAN=gone.yml": "simtest: cannot read a plan: open gone.yml: no such file",
+		"SIM_PLAN=gone.yml": "simtest: cannot read a plan: open gone.yml: " + syscall.ENOENT.Error(),
 	} {
 		newModule(t).fails(t, "durable", env, want)
 	}

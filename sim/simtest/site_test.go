@@ -88,7 +88,7 @@ func TestLocate(t *testing.T) {
 	}
 	s := site{dir: dir, root: root}
 	for _, typed := range []string{"testdata/p.yaml", "store/testdata/p.yaml", "a/store/testdata/p.yaml"} {
-		if got := s.locate(typed); got != "testdata/p.yaml" {
+		if got := s.locate(typed); filepath.ToSlash(got) != "testdata/p.yaml" {
 			t.Errorf("locate(%s): got %s, want testdata/p.yaml", typed, got)
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"os"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"testing"
 
@@ -14,6 +15,9 @@ import (
 // script is a program that stands for another simctl.
 func script(t *testing.T, dir, text string) string {
 	t.Helper()
+	if runtime.GOOS == "windows" {
+		t.Skip("Windows cannot start a shell script")
+	}
 	path := filepath.Join(dir, "other")
 	if err := os.WriteFile(path, []byte("#!/bin/sh\n"+text+"\n"), 0o777); err != nil {
 		t.Fatal(err)

@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"syscall"
 	"testing"
 )
 
@@ -48,11 +49,11 @@ func TestCheck(t *testing.T) {
 		{"bank.edn --refusals-tell", 2, "--refusals-tell does not apply to the bank model"},
 		{"sound.edn --negative-balances", 2, "--negative-balances does not apply"},
 		{"bank.edn --negative-balances", 0, "PASS"},
-		{"missing.edn", 2, "cannot read missing.edn: no such file"},
+		{"missing.edn", 2, "cannot read missing.edn: " + syscall.ENOENT.Error()},
 		{"folder", 2, "folder is a directory"},
 		{"missing.edn folder sound.edn", 2, "sound.edn: PASS"},
-		{"missing.edn folder sound.edn", 2, "no such file or directory\nfolder is a directory"},
-		{"missing.edn sound.edn --json", 2, `"error": "cannot read missing.edn: no such file or directory"`},
+		{"missing.edn folder sound.edn", 2, syscall.ENOENT.Error() + "\nfolder is a directory"},
+		{"missing.edn sound.edn --json", 2, `"error": "cannot read missing.edn: ` + syscall.ENOENT.Error() + `"`},
 		{"", 2, "needs a history file"},
 	} {
 		r := in.run(append([]string{"check"}, strings.Fields(c.args)...)...)

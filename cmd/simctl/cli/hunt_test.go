@@ -4,6 +4,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"runtime"
 	"strconv"
 	"strings"
 	"testing"
@@ -91,13 +92,13 @@ func TestDeclaredRunsAsPlans(t *testing.T) {
 	r := in.run("hunt", "flaky", "--seeds", "1-62", "--out", "found", "--declared", "11", "--json")
 	doc := decode[huntDocument](t, r.stdout)
 	files, err := os.ReadDir(filepath.Join(in.dir, "found"))
-	if err != nil || len(files) != 11 || len(doc.Seen) != 11 || doc.Seen[10].Artifact != "found/flaky-55.yaml" || r.code != 0 {
+	if err != nil || len(files) != 11 || len(doc.Seen) != 11 || doc.Seen[10].Artifact != filepath.Join("found", "flaky-55.yaml") || r.code != 0 {
 		t.Fatalf("plans: %v, %v; want 11\n%s%s", files, err, r.stdout, r.stderr)
 	}
 	if again := in.run("replay", doc.Seen[10].Artifact); again.code != 0 || !strings.Contains(again.stdout, "Exact replay") {
 		t.Errorf("replay: exit %d\n%s%s", again.code, again.stdout, again.stderr)
 	}
-	if text := in.run("hunt", "flaky", "--seeds", "1-9", "--out", "found", "--declared", "1").stdout; !strings.Contains(text, "simctl replay found/flaky-5.yaml\n") {
+	if text := in.run("hunt", "flaky", "--seeds", "1-9", "--out", "found", "--declared", "1").stdout; !strings.Contains(text, filepath.FromSlash("simctl replay found/flaky-5.yaml\n")) {
 		t.Errorf("the report does not name the plan:\n%s", text)
 	}
 }
@@ -116,7 +117,11 @@ func TestHuntPrintsAReplayThatWorks(t *testing.T) {
 	dir := t.TempDir()
 	in := fixtureIn(t, dir)
 	r := in.run("hunt", "broken", "--seeds", "1-30", "--out", "with space", "--set", "asks=3")
-	line := regexp.MustCompile(`(?m)^replay: simctl (replay) '(.*)'$`).FindStringSubmatch(r.stdout)
+	quote := "'"
+	if runtime.GOOS == "windows" {
+		quote = `"`
+	}
+	line := regexp.MustCompile(`(?m)^replay: simctl (replay) ` + quote + `(.*)` + quote + `$`).FindStringSubmatch(r.stdout)
 	if line == nil {
 		t.Fatalf("no replay command in\n%s", r.stdout)
 	}

@@ -141,7 +141,7 @@ func TestCausesOfFailures(t *testing.T) {
 	r := on(t, "hunt", "broken", "--seeds", "1-30", "--keep-going", "--out", "found")
 	for _, want := range []string{
 		"\nSeed 7: c1#1 got the wrong answer (answered)\n  cause: answered: … got the wrong answer\n  4 seeds fail this way: 7, 14, 21, 28\n\n",
-		"\n\nreplay: simctl replay found/broken-7.yaml\nThe plans of all 4 failing seeds are in ./found.\n",
+		"\n\nreplay: simctl replay " + filepath.Join("found", "broken-7.yaml") + "\nThe plans of all 4 failing seeds are in ./found.\n",
 	} {
 		if !strings.Contains(r.stdout, want) {
 			t.Errorf("no %q in\n%s", want, r.stdout)

@@ -3,6 +3,7 @@ package cli_test
 import (
 	"encoding/json"
 	"io"
+	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
@@ -361,7 +362,7 @@ func TestHuntJSON(t *testing.T) {
 	if len(doc.Failures) != 1 || *doc.Failures[0].Seed != 7 || doc.Failures[0].Property != "answered" {
 		t.Errorf("failures: got %s", r.stdout)
 	}
-	if doc.Failures[0].Artifact != "failures/broken-7.yaml" {
+	if doc.Failures[0].Artifact != filepath.Join("failures", "broken-7.yaml") {
 		t.Errorf("artifact: got %q", doc.Failures[0].Artifact)
 	}
 	if r := on(t, "hunt", "calm", "--seeds", "1-2", "--json"); !strings.Contains(r.stdout, `"failures": []`) {

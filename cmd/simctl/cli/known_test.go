@@ -1,6 +1,7 @@
 package cli_test
 
 import (
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -31,7 +32,7 @@ func TestHuntWithKnownCauses(t *testing.T) {
 	if k := doc.Known; len(doc.Failures) > 0 || len(k) != 2 || !slices.Equal(k[0].Seeds, []uint64{7, 14, 21, 28}) || k[0].Gone || k[1].Gone || k[1].Reason != "rare" {
 		t.Errorf("got the failures %v and the known causes %+v", doc.Failures, k)
 	}
-	want(hunt("panicky"), 2, "known.txt:2: failures/broken-7.yaml belongs to broken")
+	want(hunt("panicky"), 2, filepath.FromSlash("known.txt:2: failures/broken-7.yaml belongs to broken"))
 
 	in.write("fixed.yaml", "version: 1\nscenario: broken\nseed: 6\nfaults: []\nexpect:\n  verdict: violated\n  properties: {answered: violated}\n")
 	in.write("known.txt", lines+"plan: fixed.yaml\n")

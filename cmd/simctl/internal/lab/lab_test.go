@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -61,7 +62,7 @@ func TestStudentsGetNoAdviceOnTheTest(t *testing.T) {
 
 func TestCSVStaysText(t *testing.T) {
 	report := Report{Version: 1, Submissions: []Result{{Submission: "007", Exercise: "@a", Verdict: NotSolved, Reason: `=1;"2"`}}}
-	want := `"./007","'@a","not solved",0,"'=1;""2""","","",1` + "\n"
+	want := filepath.FromSlash(`"./007","'@a","not solved",0,"'=1;""2""","","",1` + "\n")
 	if got := report.CSV(); !strings.HasSuffix(got, want) {
 		t.Errorf("got %s, want the row %s", got, want)
 	}

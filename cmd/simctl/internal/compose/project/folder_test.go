@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"testing"
 )
@@ -20,6 +21,9 @@ var references = map[string]string{
 }
 
 func TestOnlyBindMountsLeaveTheFolder(t *testing.T) {
+	if runtime.GOOS == "windows" {
+		t.Skip("symbolic links need a privilege on Windows")
+	}
 	dir := tree{"empty.yaml": "", "../outside/f": "", "../outside/.env": ""}.write(t)
 	outside := filepath.Join(filepath.Dir(dir), "outside")
 	t.Setenv("HOME", outside)

@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"runtime"
 	"strings"
 	"testing"
 )
@@ -127,7 +128,11 @@ func TestInitGivesACheckerAClientAndAnAudit(t *testing.T) {
 func TestInitWritesBesideNamedFiles(t *testing.T) {
 	dir := tree{"my app/a.yaml": "services:\n" + client}.write(t)
 	draft, _ := initialize(t, Request{Dir: dir, Files: []string{"my app/a.yaml"}})
-	equal(t, "draft", draft, &Draft{File: "my app/" + SimFile, Command: "simctl test -f 'my app/a.yaml' -f 'my app/compose.sim.yaml'"})
+	command := "simctl test -f 'my app/a.yaml' -f 'my app/compose.sim.yaml'"
+	if runtime.GOOS == "windows" {
+		command = strings.ReplaceAll(command, "'", `"`)
+	}
+	equal(t, "draft", draft, &Draft{File: "my app/" + SimFile, Command: command})
 	_, err := Load(Request{Dir: dir, Files: []string{"my app/a.yaml", draft.File}})
 	must(t, err)
 }

@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"os"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strings"
 	"testing"
@@ -229,6 +230,9 @@ func TestProfiles(t *testing.T) {
 }
 
 func TestVariablesRepeatTheProjectElsewhere(t *testing.T) {
+	if runtime.GOOS == "windows" {
+		t.Skip("projects run only on Linux, so only a Unix path in a variable is recognized as the project's folder")
+	}
 	files := services(`  web:
     command: [run, "${T_SHELL}", "${T_FILE}", "${T_ABSENT:-default}", "${T_EMPTY-unused}", "${T_FLAG:+on}", $$T_LITERAL, "${PWD}/x", $COMPOSE_PROJECT_NAME]
     environment: [T_PASSED, T_MISSING, KEY=$T_OVERRIDDEN, DATA=$T_PATH]
@@ -274,7 +278,8 @@ func TestPWDIsTheWorkingDirectory(t *testing.T) {
 	dir := tree{"conf/a": "", "deploy/compose.yaml": "services:\n" + client + `  web: {command: a, volumes: ["$PWD/conf:/a:ro", "../conf:/b:ro"]}`}.write(t)
 	p, err := Load(Request{Dir: dir, Files: []string{"deploy/compose.yaml"}})
 	must(t, err)
-	equal(t, "binds", p.service(t, "web").Binds, []Bind{{dir + "/conf", "/a"}, {dir + "/conf", "/b"}})
+	conf := filepath.Join(dir, "conf")
+	equal(t, "binds", p.service(t, "web").Binds, []Bind{{conf, "/a"}, {conf, "/b"}})
 }
 
 func TestHealthChecks(t *testing.T) {

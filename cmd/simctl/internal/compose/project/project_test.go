@@ -80,7 +80,9 @@ func (p *Project) portable(t *testing.T) string {
 	t.Helper()
 	text, err := json.Marshal(p)
 	must(t, err)
-	return strings.ReplaceAll(string(text), p.Dir, "DIR")
+	dir, err := json.Marshal(p.Dir) // which escapes the separators of Windows
+	must(t, err)
+	return strings.ReplaceAll(string(text), strings.Trim(string(dir), `"`), "DIR")
 }
 
 func equal[T any](t *testing.T, what string, got, want T) {
