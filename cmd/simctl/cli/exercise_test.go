@@ -41,7 +41,7 @@ func TestExercise(t *testing.T) {
 		{inside, "1", "hint 1 of 4\n"},
 		{in, "", "hint 3 of 4\n"},
 		{in, "", "hint 4 of 4\n"},
-		{in, "", "you have seen all 4 hints; they are in echo/HINTS.md\n"},
+		{in, "", filepath.FromSlash("you have seen all 4 hints; they are in echo/HINTS.md\n")},
 	} {
 		r := x.from.run(append([]string{"exercise", "hint", "echo"}, strings.Fields(x.args)...)...)
 		if r.code != 0 || !strings.HasPrefix(r.stdout, x.want) {

@@ -174,7 +174,7 @@ func golden(t *testing.T, name string, args []string, r result) {
 		fmt.Fprintf(&got, "[stderr]\n%s", r.stderr)
 	}
 	fmt.Fprintf(&got, "[exit %d]\n", r.code)
-	text := volatile.ReplaceAllString(got.String(), "…")
+	text := filepath.ToSlash(volatile.ReplaceAllString(got.String(), "…"))
 	path := filepath.Join("..", "..", "..", "testdata", "simctl", name+".txt")
 	if *update {
 		if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {

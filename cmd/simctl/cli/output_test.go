@@ -4,6 +4,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"testing"
 	"unicode"
@@ -105,7 +106,7 @@ func TestOutIsCheckedFirst(t *testing.T) {
 	refuses(t, in.run("run", "calm", "--out", "file/plan.yaml"), "file")
 	refuses(t, in.run("hunt", "broken", "--out", "file/missing/deeper"), "not a directory")
 	refuses(t, in.run("hunt", "broken", "--out", "file"), "not a directory")
-	if os.Geteuid() != 0 {
+	if os.Geteuid() != 0 && runtime.GOOS != "windows" { // the mode of a folder stops neither root nor Windows
 		readOnly := filepath.Join(dir, "readonly")
 		if err := os.Mkdir(readOnly, 0o555); err != nil {
 			t.Fatal(err)
@@ -118,8 +119,8 @@ func TestOutIsCheckedFirst(t *testing.T) {
 	}
 }
 
-// A full disk behind stdout is an error; a reader that has seen enough is not.
-func TestStdoutGoesAway(t *testing.T) {
+// A full disk behind stdout is an error.
+func TestStdoutIsFull(t *testing.T) {
 	full, err := os.OpenFile("/dev/full", os.O_WRONLY, 0)
 	if err != nil {
 		t.Skip("no /dev/full here")
@@ -130,13 +131,16 @@ func TestStdoutGoesAway(t *testing.T) {
 	if code := exitCode(t, cmd.Run()); code != 2 {
 		t.Errorf("stdout is full: exit code %d, want 2", code)
 	}
+}
 
+// A reader that has seen enough is no error.
+func TestStdoutGoesAway(t *testing.T) {
 	r, w, err := os.Pipe()
 	if err != nil {
 		t.Fatal(err)
 	}
 	r.Close()
-	cmd = fixtureIn(t, t.TempDir()).command("run", "broken", "--seed", "7")
+	cmd := fixtureIn(t, t.TempDir()).command("run", "broken", "--seed", "7")
 	cmd.Stdout = w
 	var stderr strings.Builder
 	cmd.Stderr = &stderr

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"runtime"
 	"strings"
 	"syscall"
 
@@ -62,10 +63,19 @@ func (r *buffer) flush() error {
 	if r.err == nil {
 		r.err = r.w.Flush()
 	}
-	if errors.Is(r.err, syscall.EPIPE) {
+	if isBrokenPipe(r.err) {
 		return nil
 	}
 	return r.err
+}
+
+// isBrokenPipe reports whether a write failed because the reader has closed the pipe.
+func isBrokenPipe(err error) bool {
+	if runtime.GOOS == "windows" {
+		const brokenPipe, noData = syscall.Errno(109), syscall.Errno(232) // ERROR_BROKEN_PIPE, ERROR_NO_DATA
+		return errors.Is(err, brokenPipe) || errors.Is(err, noData)
+	}
+	return errors.Is(err, syscall.EPIPE)
 }
 
 // json prints one document.

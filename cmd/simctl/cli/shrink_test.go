@@ -100,7 +100,7 @@ func TestHuntReplacesOnlyTheReportOfTheSameRun(t *testing.T) {
 	in := fixtureIn(t, t.TempDir())
 	hunt := func(flags, plan string) {
 		t.Helper()
-		if r := in.run(strings.Fields("hunt broken --seeds 7 " + flags)...); r.code != 1 || !strings.Contains(r.stdout, "replay "+plan) {
+		if r := in.run(strings.Fields("hunt broken --seeds 7 " + flags)...); r.code != 1 || !strings.Contains(r.stdout, "replay "+filepath.FromSlash(plan)) {
 			t.Fatalf("%s: exit %d, want 1 and %s in\n%s%s", flags, r.code, plan, r.stdout, r.stderr)
 		}
 	}
@@ -120,7 +120,7 @@ func TestHuntShrinksOneRunPerCause(t *testing.T) {
 	in := fixtureIn(t, t.TempDir())
 	r := in.run("hunt", "broken", "--seeds", "1-30", "--keep-going", "--shrink", "--html", "pages")
 	for _, want := range []string{
-		"simctl replay failures/broken-7-small.yaml   # 0 faults, 1 operation, ",
+		filepath.FromSlash("simctl replay failures/broken-7-small.yaml   # 0 faults, 1 operation, "),
 		"--shrink and --html: only the smallest run of each cause (1 of 4 failures)\n",
 	} {
 		if r.code != 1 || !strings.Contains(r.stdout, want) {

@@ -5,6 +5,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"testing"
 	"time"
@@ -15,6 +16,9 @@ import (
 
 // The path of a socket has room for a hundred bytes, and TMPDIR may be longer.
 func TestListenWithLongTemporaryFolder(t *testing.T) {
+	if runtime.GOOS == "windows" {
+		t.Skip("Windows has neither TMPDIR nor /tmp")
+	}
 	long := filepath.Join(t.TempDir(), strings.Repeat("x", 120))
 	if err := os.Mkdir(long, 0o700); err != nil {
 		t.Fatal(err)
