@@ -91,7 +91,7 @@ func leaks(t *testing.T) map[string]leak {
 			}
 			return firstOf(m.Range)
 		}, varying},
-		"wall clock":     {func() uint64 { return uint64(time.Now().UnixNano()) }, varying},
+		"wall clock":     {nextWallClock, varying},
 		"global counter": {func() uint64 { runsSoFar++; return runsSoFar / 50 }, varying},
 		"goroutines": {func() uint64 {
 			order := make(chan uint64, 64)
@@ -141,6 +141,16 @@ func leaks(t *testing.T) map[string]leak {
 		"file that stays":  {func() uint64 { return sizeOf("leaks_test.go") }, ""},
 		"processors":       {func() uint64 { return uint64(runtime.NumCPU()) }, ""},
 		"no leak whatever": {func() uint64 { return 7 }, ""},
+	}
+}
+
+// nextWallClock returns the next value of the wall clock. On Windows, several runs fit between two of its ticks.
+func nextWallClock() uint64 {
+	before := time.Now().UnixNano()
+	for {
+		if now := time.Now().UnixNano(); now != before {
+			return uint64(now)
+		}
 	}
 }
 
