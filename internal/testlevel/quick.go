@@ -43,6 +43,14 @@ func Costly(t testing.TB) {
 	}
 }
 
+// FineClock skips a test on Windows. It is for one that expects a limit of 1ns to be over at once.
+func FineClock(t testing.TB) {
+	t.Helper()
+	if runtime.GOOS == "windows" {
+		t.Skip("the clocks of Windows can stand still for milliseconds")
+	}
+}
+
 // Smoke limits a package to some of its tests if the tests are quick. It is for the TestMain of a package whose tests
 // start real programs, so that a new test there does not slow down plain go test. It selects them as -run does, so
 // they have their full size.

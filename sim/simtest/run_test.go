@@ -92,7 +92,6 @@ func TestEnvironmentChoosesSeeds(t *testing.T) {
 		{"SIM_SEEDS=3", "seed-1 seed-2 seed-3"},
 		{"SIM_SEEDS=7-9", "seed-7 seed-8 seed-9"},
 		{"SIM_SEEDS=7-9 SIM_TIME=1m", "seed-7 seed-8 seed-9"},
-		{"SIM_SEEDS=7-900000000 SIM_TIME=1ns", "seed-7"},
 	} {
 		if got := subtests(newModule(t).passes(t, "durable", c.env)); got != c.want {
 			t.Errorf("with %s it ran %q, want %q", c.env, got, c.want)
@@ -108,6 +107,13 @@ func TestEnvironmentChoosesSeeds(t *testing.T) {
 		"SIM_PLAN=gone.yml": "simtest: cannot read a plan: open gone.yml: " + syscall.ENOENT.Error(),
 	} {
 		newModule(t).fails(t, "durable", env, want)
+	}
+}
+
+func TestOnlyTheFirstSeedRunsWhenTimeIsUp(t *testing.T) {
+	testlevel.FineClock(t)
+	if got := subtests(newModule(t).passes(t, "durable", "SIM_SEEDS=7-900000000 SIM_TIME=1ns")); got != "seed-7" {
+		t.Errorf("it ran %q, want seed-7", got)
 	}
 }
 

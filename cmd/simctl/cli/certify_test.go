@@ -5,6 +5,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"distsim/internal/testlevel"
 )
 
 // The same passing plan is certified or not, depending only on the counts that it records.
@@ -57,10 +59,15 @@ func TestFixedEstimatesItsTimeAndKeepsItsBudget(t *testing.T) {
 		{"--for 0s", 2, "", "want a positive duration"},
 		{"--cpu-time 0s", 2, "", "want a positive duration"},
 	} {
-		r := on(t, append([]string{"fixed", file}, strings.Fields(c.flags)...)...)
-		if r.code != c.exit || !strings.Contains(r.stdout, c.stdout) || !strings.Contains(r.stderr, c.stderr) {
-			t.Errorf("got %+v, want %+v", r, c)
-		}
+		t.Run(c.flags, func(t *testing.T) {
+			if strings.Contains(c.flags, "1ns") {
+				testlevel.FineClock(t)
+			}
+			r := on(t, append([]string{"fixed", file}, strings.Fields(c.flags)...)...)
+			if r.code != c.exit || !strings.Contains(r.stdout, c.stdout) || !strings.Contains(r.stderr, c.stderr) {
+				t.Errorf("got %+v, want %+v", r, c)
+			}
+		})
 	}
 }
 

@@ -45,6 +45,9 @@ func TestExitCodes(t *testing.T) {
 		{"", 2},
 	} {
 		t.Run(tt.args, func(t *testing.T) {
+			if strings.Contains(tt.args, "1ns") {
+				testlevel.FineClock(t)
+			}
 			if r := on(t, strings.Fields(tt.args)...); r.code != tt.want {
 				t.Errorf("exit code of %q: got %d, want %d\n%s%s", tt.args, r.code, tt.want, r.stdout, r.stderr)
 			}

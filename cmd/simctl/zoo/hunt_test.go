@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"distsim/internal/testlevel"
 	"distsim/sim/simtest/bench"
 )
 
@@ -122,6 +123,7 @@ func TestNotFound(t *testing.T) {
 
 // A violation that came after its time does not count.
 func TestTooLate(t *testing.T) {
+	testlevel.FineClock(t)
 	if h, err := hunting(t, "9000:safe", time.Nanosecond).run(t.Context()); err != nil || h.Found || h.Seeds != firstSlice {
 		t.Errorf("got %+v, %v", h, err)
 	}

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"distsim/internal/child"
+	"distsim/internal/testlevel"
 )
 
 const asWorker = "LOOPBACK_TEST_WORKER"
@@ -109,6 +110,7 @@ func TestWorkerIsReusedUntilItCrashes(t *testing.T) {
 }
 
 func TestWorkerThatMayHaveAHangingRunIsNotReused(t *testing.T) {
+	testlevel.FineClock(t)
 	workers := NewWorkers(workerCommand)
 	workers.NoteHangLimit(time.Nanosecond)
 	defer workers.Close()
