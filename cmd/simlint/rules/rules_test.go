@@ -2,6 +2,7 @@ package rules
 
 import (
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -63,7 +64,7 @@ func TestUnseen(t *testing.T) {
 	var got []string
 	for _, d := range graph.Roots[0].Diagnostics {
 		name := pkgs[0].Fset.Position(d.Pos).Filename
-		got = append(got, name[strings.LastIndex(name, "/")+1:]+" "+d.Message)
+		got = append(got, filepath.Base(name)+" "+d.Message)
 	}
 	slices.Sort(got)
 	want := []string{
