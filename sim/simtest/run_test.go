@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 	"strings"
 	"sync"
+	"syscall"
 	"testing"
 	"time"
 
@@ -91,7 +92,6 @@ func TestEnvironmentChoosesSeeds(t *testing.T) {
 		{"SIM_SEEDS=3", "seed-1 seed-2 seed-3"},
 		{"SIM_SEEDS=7-9", "seed-7 seed-8 seed-9"},
 		{"SIM_SEEDS=7-9 SIM_TIME=1m", "seed-7 seed-8 seed-9"},
-		{"SIM_SEEDS=7-900000000 SIM_TIME=1ns", "seed-7"},
 	} {
 		if got := subtests(newModule(t).passes(t, "durable", c.env)); got != c.want {
 			t.Errorf("with %s it ran %q, want %q", c.env, got, c.want)
@@ -104,9 +104,16 @@ func TestEnvironmentChoosesSeeds(t *testing.T) {
 		"SIM_SEED=seven":    `simtest: SIM_SEED=seven: want a number such as 7`,
 		"SIM_SEEDS=9-3":     "simtest: SIM_SEEDS=9-3: want a range",
 		"SIM_TIME=soon":     "simtest: SIM_TIME=soon: want a duration",
-		"SIM_PLAN=gone.yml": "simtest: cannot read a plan: open gone.yml: no such file",
+		"SIM_PLAN=gone.yml": "simtest: cannot read a plan: open gone.yml: " + syscall.ENOENT.Error(),
 	} {
 		newModule(t).fails(t, "durable", env, want)
+	}
+}
+
+func TestOnlyTheFirstSeedRunsWhenTimeIsUp(t *testing.T) {
+	testlevel.FineClock(t)
+	if got := subtests(newModule(t).passes(t, "durable", "SIM_SEEDS=7-900000000 SIM_TIME=1ns")); got != "seed-7" {
+		t.Errorf("it ran %q, want seed-7", got)
 	}
 }
 
