@@ -45,4 +45,5 @@ jobs:
       - uses: actions/setup-go@v7
         with:
           go-version-file: go.mod
+      - run: go mod download # one test runs without a proxy
       - run: go test ./...
