@@ -207,6 +207,16 @@ func TestSweepZooPlansNeedTheirBugs(t *testing.T) {
 	}
 }
 
+// This plan violates an invariant, and has no restart. Only the checker of further seeds can show that restarts are still tested.
+func TestSweepFixOfAnInvariantKeepsItsWitnesses(t *testing.T) {
+	sweep.Only(t)
+	var after struct{ Verdict certify.Verdict }
+	simctl(t, &after, switched(t, nil), "fixed", filepath.Join(root(t), "testdata", "explained", "plans", "10-truncate-always.yaml"), "--json")
+	if after.Verdict != certify.Fixed {
+		t.Errorf("without the bug: got the verdict %s, want fixed", after.Verdict)
+	}
+}
+
 func shrinkingPatches(t *testing.T) []*zoo.Patch {
 	t.Helper()
 	all, err := zoo.ReadDir(filepath.Join("testdata", "shrinking"), scenarios.All())

@@ -71,11 +71,15 @@ func (e *examiner) lost(p faults.Plan) string {
 func (s *sampler) seekLost(e *examiner, p faults.Plan) string {
 	var work uint64
 	for i := 0; i < examinedAfter && work < mostExtraWork && e.lost(p) != "" && !s.stopped(); i++ {
-		plan := perturbed(p)(i / 2)
+		var r *run.Result
+		var err error
 		if i%2 == 1 && p.Expect != nil && p.Expect.Seeds != nil {
-			plan = seeded(p, uint64(1+i/2))
+			// A run that asks only for an invariant would skip the checker, which the witnesses need.
+			r, err = s.subject.Run(seeded(p, uint64(1+i/2)), run.Options{Thorough: s.subject.Sizes != nil})
+		} else {
+			r, err = s.run(s.bounded(perturbed(p)(i / 2)))
 		}
-		if r, err := s.run(s.bounded(plan)); err == nil {
+		if err == nil {
 			work += r.Work()
 		}
 	}
