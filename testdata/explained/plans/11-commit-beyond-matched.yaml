@@ -1,7 +1,7 @@
 version: 1
 scenario: raft
 params: {nodes: 3, clients: 3, keys: 1, ops: 200, partial: false, reads: index, prevote: true, checkquorum: false, handover: 0s, batch: 1, window: 0, snapshots: 0, chunk: 64, trailing: 0, changes: single, every: 30ms, mix: all, pace: steady, scale: 1}
-seed: 385
+seed: 24
 faults: []
 workload:
   - {op: c3#1, get: {key: k1}, at: 3.977874ms}
@@ -55,4 +55,4 @@ workload:
   - {op: c2#18, cas: {key: k1, expect: c2#16}, at: 1.983171701s}
   - {op: c3#19, put: {key: k1}, at: 2.263262845s}
   - {op: c2#19, get: {key: k1}, at: 2.279696447s}
-expect: {verdict: violated, properties: {raft.state-machine-safety: violated, panic: violated}, near: {broken: 1, of: 100, distinct: true}, seeds: {broken: 3, of: 23, distinct: true, failed: [18, 6, 23], params: {nodes: 3, clients: 3, keys: 1, ops: 200, partial: false, reads: index, prevote: true, checkquorum: false, handover: 0s, batch: 1, window: 0, snapshots: 0, chunk: 64, trailing: 0, changes: single, every: 30ms, mix: all, pace: steady, scale: 1}}, tested: [checker, property, witness, races, "operation append", "operation cas", "operation delete", "operation get", "operation put"], original: found.yaml, hash: 5635db148b87f877, build: merged.exe, plan: a3d555b4499300bd}
+expect: {verdict: violated, properties: {raft.state-machine-safety: violated}, near: {broken: 0, of: 100, distinct: true}, seeds: {broken: 3, of: 23, distinct: true, failed: [18, 6, 23], params: {nodes: 3, clients: 3, keys: 1, ops: 200, partial: false, reads: index, prevote: true, checkquorum: false, handover: 0s, batch: 1, window: 0, snapshots: 0, chunk: 64, trailing: 0, changes: single, every: 30ms, mix: all, pace: steady, scale: 1}}, tested: [checker, property, witness, races, "operation append", "operation cas", "operation delete", "operation get", "operation put"], original: found.yaml, hash: 37a47df0ecefb653, build: merged.exe, plan: 2856b84d6f848c21}

@@ -165,7 +165,7 @@ func TestFailureIsShrunkAndExplainedWithinItsBudget(t *testing.T) {
 	if err != nil || unshrunk.Why.Runs > 4 || !strings.Contains(unshrunk.Why.Tested, "the fault (!) is enough") {
 		t.Errorf("without a budget, the explanation is %+v; want its 2 faults tested by at most 4 reruns; %v", unshrunk, err)
 	}
-	check(t, text.String(), "the fault (!) is enough", "n1 logs: storing first (on put first from c1; the reply arrives: first)", `put(k,"first") = ok (via n1)`, "n1 crashes", "!Ack", "!timer")
+	check(t, text.String(), "the fault (!) is enough", "n1 receives from c1: put first (the reply arrives: first", "n1 logs: storing first\n", `put(k,"first") = ok (via n1)`, "n1 crashes", "!Ack", "!timer")
 }
 
 func TestRerunsEndAtACertainViolation(t *testing.T) {
