@@ -89,7 +89,6 @@ func Example_shrink() {
 		must(err)
 		return r
 	}
-	//lint:ignore SA1019 this runs the sample in the comment of Shrink
 	result, err := shrink.Shrink(plan, func(p faults.Plan) bool {
 		return violates(run(p), "linearizable")
 	}, shrink.Options{})

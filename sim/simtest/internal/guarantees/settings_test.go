@@ -124,11 +124,9 @@ var guarantees = []guarantee{
 		func(c *config) { *c = c.WithClockSkew(10_000, 0) },
 		func(c *config) { c.Faults.DriftPPM = 50_000 }, driftsAtMost(10_000)},
 	{"Faults.Offset", "",
-		//lint:ignore SA1019 the deprecated method must keep its guarantees
 		func(c *config) { *c = c.WithClockFaults(0, 10*ms) },
 		func(c *config) { c.Faults.Offset = 50 * ms }, offAtMost(10 * ms)},
 	{"Faults.ClockSkew", "",
-		//lint:ignore SA1019 the deprecated method must keep its guarantees
 		func(c *config) { *c = c.WithClockFaults(10_000, 10*ms) },
 		func(c *config) { *c = c.WithClockSkew(10_000, 10*ms) }, exactClients},
 	{"Faults.Step", "clock_step loss partition", // a few steps may come between two ticks

@@ -110,7 +110,6 @@ func TestTheFirstSeedsFindBugsOfElections(t *testing.T) {
 
 func TestScriptsStayInsideANarrowModel(t *testing.T) {
 	needGuests(t)
-	//lint:ignore SA1019 the narrow model of this test keeps the clocks of clients exact
 	cfg := ofElectors().WithClockFaults(50_000, time.Second).Protect(sim.Server(1), sim.Client(1))
 	cfg.Faults.MaxDown, cfg.Faults.Most, cfg.Faults.MinDowntime = 1, 2*time.Second, 50*time.Millisecond
 	for _, theme := range []schedule.Theme{schedule.RivalCandidates, schedule.ShortTerms, schedule.SlowHolder} {
