@@ -3,13 +3,13 @@ package account
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	"distsim/checker/story"
+	"distsim/internal/lazyregexp"
 	"distsim/internal/planning/faultkind"
 	"distsim/internal/trace/nodenames"
 	"distsim/sim"
@@ -340,7 +340,7 @@ func (x *index) violation() Row {
 	return row
 }
 
-var stepInNote = regexp.MustCompile(`(in )?step (\d+)$`)
+var stepInNote = lazyregexp.New(`(in )?step (\d+)$`)
 
 // dateHiddenSteps has the notes of a stall give the time of a step that no row shows, in place of its number.
 func (x *index) dateHiddenSteps(a *Account) {
