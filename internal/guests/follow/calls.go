@@ -172,13 +172,13 @@ func UnreadGrant(t *sim.Trace, waiting []sim.NodeID, end uint64) []Remark {
 		tried++
 		_, lock := words.Call(latestCall(t, refused.Sent))
 		grant := lastGrant(t, messages, refused, lock, end)
-		if grant == nil || isRead(grant.Reply) || grant.Reply.Sent.Seq > refused.Reply.Sent.Seq || isGrantedBetween(t, lock, grant.Sent.Seq, end) {
+		if grant == nil || isRead(grant.Reply) || grant.Reply.Sent.Seq > refused.Reply.Sent.Seq || isGrantedBetween(t, lock, grant.Arrived.Seq, end) {
 			continue
 		}
 		row, client := requestRemark(grant), grant.Sent.Node
 		row.Note += fmt.Sprintf("; probably the last grant, since %v later gets %s; %v never learns of it",
 			refused.Sent.Node, words.Quote(refused.Answer, activity.LongestReply), client)
-		if !releasesAfter(t, grant.Sent) {
+		if !releasesAfter(t, client, grant.Arrived.Seq) {
 			row.Note += ", and calls no release"
 		}
 		return []Remark{row}
@@ -237,9 +237,9 @@ func isGrantedBetween(t *sim.Trace, lock string, from, to uint64) bool {
 	})
 }
 
-// releasesAfter reports whether a client begins a release after one of its records.
-func releasesAfter(t *sim.Trace, at *sim.Record) bool {
-	return slices.ContainsFunc(t.Records()[at.Seq:], func(r sim.Record) bool {
-		return r.Kind == sim.KindInvoke && r.Node == at.Node && strings.Contains(r.Text, " release(")
+// releasesAfter reports whether a client begins a release after a record.
+func releasesAfter(t *sim.Trace, client sim.NodeID, seq uint64) bool {
+	return slices.ContainsFunc(t.Records()[seq:], func(r sim.Record) bool {
+		return r.Kind == sim.KindInvoke && r.Node == client && strings.Contains(r.Text, " release(")
 	})
 }

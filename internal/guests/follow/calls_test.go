@@ -109,6 +109,23 @@ func TestFailedCallLastsUntilItsLastSyn(t *testing.T) {
 	tracetest.Want(t, tell(func(string) bool { return true }), `bytes to "log"`, "!meanwhile")
 }
 
+// The client takes and releases the lock with another request, while its first one is held.
+func TestGrantOfAHeldRequest(t *testing.T) {
+	c1, s := sim.Client(1), tracetest.New()
+	first := s.Invoke("acquire(l1)")
+	client, server := s.Dial(c1, n1)
+	held := client.Send("POST /acquire?owner=c1.1")
+	s.Call(c1, n1, "POST /acquire?owner=c1.2", "200 OK")
+	s.Complete(first, "granted")
+	s.Complete(s.Invoke("release(l1)"), "released")
+	s.Wait(c1, time.Second)
+	s.Deliver(held)
+	s.Lose(server.Send("200 OK"))
+	s.Invoke("acquire(l1)")
+	s.Call(c1, n1, "POST /acquire?owner=c1.3", "409 Conflict")
+	tracetest.Want(t, fmt.Sprint(UnreadGrant(s.Trace(), []sim.NodeID{c1}, s.Len())), "owner=c1.1", "never learns of it, and calls no release")
+}
+
 func TestAnswersThatSayNo(t *testing.T) {
 	for answer, want := range map[string]bool{
 		`200 OK`:                           false,
