@@ -10,6 +10,7 @@ import (
 )
 
 type versionDocument struct {
+	Version  *string `json:"version"`
 	Build    *string `json:"build"`
 	Go       *string `json:"go"`
 	Platform *string `json:"platform"`
@@ -34,7 +35,7 @@ func TestVersionNamesTheBuildOfPlans(t *testing.T) {
 		t.Errorf("got build %s, %s on %s; want %s, %s on %s", *doc.Build, *doc.Go, *doc.Platform, recorded[1], runtime.Version(), platform)
 	}
 	text := in.run("version").stdout
-	for _, want := range []string{*doc.Build, *doc.Go, *doc.Platform} {
+	for _, want := range []string{*doc.Version, *doc.Build, *doc.Go, *doc.Platform} {
 		if !strings.Contains(text, want) {
 			t.Errorf("%s is missing in\n%s", want, text)
 		}
