@@ -30,20 +30,9 @@ func transactionsOf(findings []run.Finding) transactions {
 
 // restore puts the transactions in place of their texts.
 func (t transactions) restore(facts *run.Facts) {
-	for i := range facts.Findings {
-		t.restoreIn(facts.Findings[i].Ops)
-	}
-	for _, p := range facts.Properties {
-		if p.Finding != nil {
-			t.restoreIn(p.Finding.Ops)
+	eachNamed(facts, func(op *history.Op) {
+		if txn, ok := t[op.ID]; ok {
+			op.Input, op.Output = txn.Input, txn.Output
 		}
-	}
-}
-
-func (t transactions) restoreIn(named []history.Op) {
-	for i := range named {
-		if txn, ok := t[named[i].ID]; ok {
-			named[i].Input, named[i].Output = txn.Input, txn.Output
-		}
-	}
+	})
 }

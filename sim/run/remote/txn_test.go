@@ -19,6 +19,12 @@ func TestCycleReachesTheOtherProcess(t *testing.T) {
 		Ops: []history.Op{{ID: history.ID{Client: 1, N: 1}, Outcome: history.OK,
 			Input:  ops.Txn{Steps: []ops.Step{{Kind: ops.StepRead, Key: "x"}}},
 			Output: ops.TxnResult{Reads: []ops.TxnRead{{Key: "x", List: []string{"1"}}}}}}}
+	checkArrives(t, sent, sent)
+}
+
+// checkArrives sends a finding to the other process, and compares what that receives.
+func checkArrives(t *testing.T, sent, want run.Finding) {
+	t.Helper()
 	r := &run.Result{Plan: faults.Plan{Version: faults.Version, Scenario: "store", Seed: 1}, Trace: sim.New(sim.Config{}).Trace()}
 	r.Build, r.Findings, r.Properties = "other", []run.Finding{sent}, []run.Property{{Finding: &sent}}
 
@@ -36,8 +42,8 @@ func TestCycleReachesTheOtherProcess(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, f := range []run.Finding{got.Findings[0], *got.Properties[0].Finding} {
-		if !reflect.DeepEqual(f, sent) {
-			t.Errorf("got %#v, want %#v", f, sent)
+		if !reflect.DeepEqual(f, want) {
+			t.Errorf("got %#v, want %#v", f, want)
 		}
 	}
 }

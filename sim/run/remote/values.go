@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"reflect"
 	"slices"
 	"strings"
@@ -23,12 +24,8 @@ func (h *Host) values(of *run.Result, samples ...any) error {
 	if err != nil {
 		return err
 	}
-	types := typeTable{}
-	for _, sample := range samples {
-		t := reflect.TypeOf(sample)
-		types[nameOf(t)] = t
-		q.Types = append(q.Types, nameOf(t))
-	}
+	types := typesOf(samples...)
+	q.Types = slices.Sorted(maps.Keys(types))
 	q.Values = true
 	r, err := h.ask(q)
 	switch {
@@ -60,7 +57,12 @@ type value struct {
 	JSON, Gob []byte
 }
 
-func nameOf(t reflect.Type) string { return t.PkgPath() + "." + t.Name() }
+func nameOf(t reflect.Type) string {
+	if t.Name() == "" { // such as []string
+		return t.String()
+	}
+	return t.PkgPath() + "." + t.Name()
+}
 
 // valuesOf answers a request for Values.
 func (r *request) valuesOf(result *run.Result, err error) *reply {
@@ -137,6 +139,15 @@ func (v value) decode(t reflect.Type) (x any, err error) {
 
 // typeTable has types by their full names.
 type typeTable map[string]reflect.Type
+
+func typesOf(samples ...any) typeTable {
+	types := typeTable{}
+	for _, sample := range samples {
+		t := reflect.TypeOf(sample)
+		types[nameOf(t)] = t
+	}
+	return types
+}
 
 func (types typeTable) unpack(packed []typedOp) (h []history.Op, err error) {
 	for _, p := range packed {

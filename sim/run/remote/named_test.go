@@ -1,0 +1,45 @@
+package remote
+
+import (
+	"testing"
+	"time"
+
+	"distsim/checker"
+	"distsim/checker/spec"
+	"distsim/sim/history"
+	"distsim/sim/history/ops"
+	"distsim/sim/run"
+)
+
+func findingOf(input, output any) run.Finding {
+	op := history.Op{ID: history.ID{Client: 1, N: 1}, Outcome: history.OK, Input: input, Output: output}
+	return run.Finding{Verdict: checker.Violated, Ops: []history.Op{op}}
+}
+
+func TestNamedOperationsKeepTheTypesThatReportsRead(t *testing.T) {
+	for _, f := range []run.Finding{
+		findingOf(ops.Effects{Of: "charge"}, []string{"c1.1", "c1.1"}),
+		findingOf(ops.Effects{Of: "charge"}, []string{}),
+		findingOf(ops.Decisions{At: "n3"}, map[string]string{"c3.1": "committed"}),
+		findingOf(ops.Decisions{At: "n3"}, map[string]ops.Decision{"c3.1": ops.Committed}),
+		findingOf(ops.Lock{Kind: ops.Acquire, Name: "a", Wait: time.Second}, ops.LockResult{Answer: ops.Granted, Token: 7}),
+		findingOf(ops.Kafka{Kind: ops.Send, Key: "k"}, ops.KafkaResult{Kind: ops.Send, Offset: 3}),
+	} {
+		checkArrives(t, f, f)
+	}
+}
+
+// colour is a type that only a test knows.
+type colour int
+
+func (colour) String() string { return "red" }
+
+func TestNamedOperationsKeepTheirTexts(t *testing.T) {
+	plain := findingOf(spec.RegisterOp[int]{Access: spec.Write, Value: 5}, spec.RegisterResult[int]{OK: true})
+	checkArrives(t, plain, findingOf(spec.RegisterOp[int64]{Access: spec.Write, Value: 5}, text("ok")))
+
+	named := findingOf(spec.RegisterOp[colour]{Access: spec.Write, Value: 5}, spec.RegisterResult[colour]{OK: true})
+	checkArrives(t, named, findingOf(text("write(red)"), text("ok")))
+
+	checkArrives(t, findingOf(colour(1), []string{"a"}), findingOf(text("red"), text("[a]")))
+}
