@@ -45,7 +45,7 @@ func (b *builder) addGuestRows() {
 // withoutRepeats tells each request once, and each answer that the audit has got. The steps are in order.
 func (b *builder) withoutRepeats(steps []story.Step) (once []story.Step) {
 	for _, s := range steps {
-		isSame := func(other story.Step) bool { return other.Text == s.Text }
+		isSame := func(other story.Step) bool { return other.Text == s.Text || b.endAlike(other, s) }
 		if strings.HasPrefix(s.Text, "audit ") && !b.isNamed(s) && (isSame(b.end()) || slices.ContainsFunc(once, isSame)) {
 			continue
 		}
@@ -55,6 +55,23 @@ func (b *builder) withoutRepeats(steps []story.Step) (once []story.Step) {
 		once = append(once, s)
 	}
 	return once
+}
+
+// endAlike reports whether two steps end equal operations of one client with equal results. Their rows may still
+// differ, because the row of a violation quotes only the item that matters.
+func (b *builder) endAlike(x, y story.Step) bool {
+	ending := b.endingAt(x.Record)
+	return ending != "" && ending == b.endingAt(y.Record)
+}
+
+// endingAt is the client, call and result of the operation that succeeds at a record; "" if none does.
+func (b *builder) endingAt(record uint64) string {
+	for _, op := range b.result.Operations {
+		if op.Returned == record && op.Outcome == history.OK {
+			return fmt.Sprintf("%d %s = %v", op.ID.Client, op.Call(), op.Output)
+		}
+	}
+	return ""
 }
 
 // timedRequest matches a note that no other request with the same text can have.

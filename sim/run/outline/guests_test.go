@@ -77,3 +77,28 @@ func TestARequestIsToldOnce(t *testing.T) {
 		}
 	}
 }
+
+func TestAnAnswerToTheAuditIsToldOnce(t *testing.T) {
+	read := func(returned uint64, listed string) history.Op {
+		return history.Op{Asked: "decisions(stock)", Returned: returned, Outcome: history.OK, Output: listed}
+	}
+	reads := []history.Op{read(1, "c1.3:prepared"), read(2, "c1.3:committed"), read(3, "c1.3:committed")}
+	steps := []story.Step{
+		{Record: 1, Text: "audit decisions(stock) = c1.3:prepared"},
+		{Record: 2, Text: "audit decisions(stock) = c1.3:committed"},
+		{Record: 3, Text: `audit decisions(stock) lists "c1.3" as committed`},
+	}
+	records := make([]sim.Record, 3)
+	for i := range records {
+		records[i].Seq = uint64(i + 1)
+	}
+	b := &builder{
+		trace:   sim.TraceOf(&sim.Trace{Len: 3}, records),
+		result:  &run.Result{Operations: reads},
+		finding: &run.Finding{Ops: reads[2:]},
+		summary: &story.Story{Steps: steps[2:]},
+	}
+	if got := b.withoutRepeats(steps); len(got) != 2 || got[0].Record != 1 || got[1].Record != 3 {
+		t.Errorf("got %+v, want the first and the last step", got)
+	}
+}
