@@ -50,7 +50,8 @@ func (t *Teller) changes(r *sim.Record, v sim.Violation, turn string) string {
 	slices.SortStableFunc(all, func(a, b change) int { return a.rank - b.rank })
 	shown, room := 0, longestChanges
 	for ; shown < len(all); shown++ {
-		if room -= utf8.RuneCountInString(all[shown].words + ", "); room < 0 && shown > 0 {
+		room -= utf8.RuneCountInString(all[shown].words + ", ")
+		if room < 0 && shown > 0 {
 			break
 		}
 	}
@@ -119,7 +120,8 @@ func (t *Teller) fieldUse() *fieldUse {
 	parts := map[string]int{}
 	for _, r := range t.trace.Records() {
 		for _, f := range r.Fields {
-			if t.fields.changes[f.Name]++; t.fields.changes[f.Name] == 1 {
+			t.fields.changes[f.Name]++
+			if t.fields.changes[f.Name] == 1 {
 				parts[f.Name[:strings.IndexByte(f.Name, '.')+1]]++
 			}
 		}
