@@ -14,8 +14,9 @@ import (
 //
 // Request selects a request by its name instead, as the fault matrix shows it. The name is the request's text with ? in
 // place of values. A prefix of a name followed by "…" also matches, and Except lists names to leave out. During
-// restricts the fault to the servers' work on a client's call, or to their background work. With Reply, the fault
-// selects the first packet of the reply to that request.
+// restricts the fault to the servers' work on a client's call, or to their background work. The request must be sent
+// while the fault is active. With Reply, the fault selects the first packet of the reply to that request; From and To
+// still describe the request.
 //
 // The selected packet waits, and so does everything that follows it in the same direction, including retransmissions,
 // FIN and RST. Healing releases them in order. With Delay, the fault heals that long after it has selected its packet,

@@ -10,9 +10,9 @@ import "distsim/internal/guests"
 // died while writing. If the packet is an HTTP/1 response with a body, the header arrives, with half of the body that
 // the packet carries.
 //
-// The fault lasts until it has found a matching packet. With All, it does not wait for a packet. It immediately resets
-// all established connections between From and To, in either direction, including idle ones such as subscriptions. New
-// connections work. Planners generate the fault only for guests that use sockets.
+// The fault lasts until it has found a matching packet, or its duration ends. With All, it does not wait for a packet.
+// It immediately resets all established connections between From and To, in either direction, including idle ones such
+// as subscriptions. New connections work. Planners generate the fault only for guests that use sockets.
 type ResetConnection struct {
 	Connection
 	All      bool
