@@ -23,7 +23,7 @@ func TestSweepServicesOfTheManualAreExplained(t *testing.T) {
 		if ok {
 			t.Fatalf("%s passes seed %d; take the seed that its command in docs/guests.md finds", test, seed)
 		}
-		contains(t, found, append(want, "ounterexample (")...)
+		contains(t, found, append(want, "Shrunk to ")...)
 	}
 	explains("Payments", 2, "bank logs: charged order", "audit effects(charge) lists")
 	if testlevel.Pick(t, true, true, false) {
