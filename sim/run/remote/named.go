@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"distsim/checker/spec"
+	"distsim/internal/checking/visualize"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 	"distsim/sim/run"
@@ -18,11 +19,11 @@ func reportedTypes() typeTable {
 	return typesOf(
 		ops.Kafka{}, ops.KafkaResult{}, ops.Lock{}, ops.LockResult{},
 		ops.Effects{}, []string{}, ops.Decisions{}, map[string]ops.Decision{}, map[string]string{},
-		spec.RegisterOp[int64]{}, spec.RegisterOp[uint64]{}, spec.RegisterOp[string]{},
+		spec.RegisterOp[int64]{}, spec.RegisterOp[uint64]{}, spec.RegisterOp[string]{}, visualize.Described(""),
 	)
 }
 
-// packNamed packs the operations that findings name, if their inputs have one of the reportedTypes.
+// packNamed packs the operations that findings name, if their input or output has one of the reportedTypes.
 func packNamed(findings []run.Finding) []typedOp {
 	if len(findings) == 0 {
 		return nil
@@ -32,32 +33,42 @@ func packNamed(findings []run.Finding) []typedOp {
 	for i := range findings {
 		packed = append(packed, packer.pack(findings[i].Ops)...)
 	}
-	return slices.DeleteFunc(packed, func(op typedOp) bool { return op.Input.Type == "" })
+	return slices.DeleteFunc(packed, func(op typedOp) bool { return op.Input.Type == "" && op.Output.Type == "" })
 }
 
-// restoreNamed puts values in place of the texts of the operations that findings name.
-func restoreNamed(packed []typedOp, facts *run.Facts) error {
+// restoreNamed puts values in place of the texts of the operations that findings name. An operation stays as it is if
+// its values cannot be read, as when the other build has changed their type.
+func restoreNamed(packed []typedOp, facts *run.Facts) {
 	if len(packed) == 0 {
-		return nil
+		return
 	}
-	typed, err := reportedTypes().unpack(packed)
-	if err != nil {
-		return err
+	types := reportedTypes()
+	restored := map[wording]history.Op{}
+	for i := range packed {
+		typed, err := types.unpack(packed[i : i+1])
+		if err != nil {
+			continue
+		}
+		op, texts := typed[0], packed[i].Texts
+		if op.Call() != texts.Call() { // the plain value of a register may print differently from the test's own type
+			op.Asked = texts.Call()
+		}
+		restored[wordingOf(texts)] = op
 	}
 	eachNamed(facts, func(op *history.Op) {
-		i := slices.IndexFunc(typed, func(other history.Op) bool { return readAlike(*op, other) })
-		if i >= 0 {
-			op.Input, op.Output = typed[i].Input, typed[i].Output
+		if typed, ok := restored[wordingOf(*op)]; ok {
+			op.Input, op.Output, op.Asked = typed.Input, typed.Output, typed.Asked
 		}
 	})
-	return nil
 }
 
-// readAlike reports whether two operations have the same ID and texts. Two checkers may each have simplified an
-// operation in their own way, and the plain value of a register may print differently from the test's own type.
-func readAlike(a, b history.Op) bool {
-	return a.ID == b.ID && a.Call() == b.Call() && fmt.Sprint(a.Output) == fmt.Sprint(b.Output)
+// wording identifies an operation of a finding. Its ID is not enough, because each checker may simplify it differently.
+type wording struct {
+	id           history.ID
+	call, result string
 }
+
+func wordingOf(op history.Op) wording { return wording{op.ID, op.Call(), fmt.Sprint(op.Output)} }
 
 // eachNamed visits the operations that findings name.
 func eachNamed(facts *run.Facts, visit func(*history.Op)) {

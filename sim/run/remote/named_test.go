@@ -6,6 +6,7 @@ import (
 
 	"distsim/checker"
 	"distsim/checker/spec"
+	"distsim/internal/checking/visualize"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 	"distsim/sim/run"
@@ -39,7 +40,22 @@ func TestNamedOperationsKeepTheirTexts(t *testing.T) {
 	checkArrives(t, plain, findingOf(spec.RegisterOp[int64]{Access: spec.Write, Value: 5}, text("ok")))
 
 	named := findingOf(spec.RegisterOp[colour]{Access: spec.Write, Value: 5}, spec.RegisterResult[colour]{OK: true})
-	checkArrives(t, named, findingOf(text("write(red)"), text("ok")))
+	want := findingOf(spec.RegisterOp[int64]{Access: spec.Write, Value: 5}, text("ok"))
+	want.Ops[0].Asked = "write(red)"
+	checkArrives(t, named, want)
 
-	checkArrives(t, findingOf(colour(1), []string{"a"}), findingOf(text("red"), text("[a]")))
+	described := visualize.Described("a model's words")
+	checkArrives(t, findingOf(colour(1), described), findingOf(text("red"), described))
+	checkArrives(t, findingOf(colour(1), colour(2)), findingOf(text("red"), text("red")))
+}
+
+func TestAnUnreadableOperationStaysAText(t *testing.T) {
+	sent := findingOf(ops.Decisions{At: "n3"}, map[string]string{})
+	packed := packNamed([]run.Finding{sent})
+	packed[0].Input.JSON = []byte(`{"At": 3}`)
+	facts := run.Facts{Findings: []run.Finding{*portable(&sent)}}
+	restoreNamed(packed, &facts)
+	if got := facts.Findings[0].Ops[0].Input; got != text("decisions(n3)") {
+		t.Errorf("got the input %#v, want its text", got)
+	}
 }
