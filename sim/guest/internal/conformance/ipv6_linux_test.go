@@ -56,10 +56,24 @@ func socketAt(t *testing.T, kind int, ip string, port int) (int, unix.Sockaddr) 
 	return closing(t, value(unix.Socket(unix.AF_INET6, kind, 0))), &unix.SockaddrInet6{Addr: a.As16(), Port: port}
 }
 
+// portFreeInBothFamilies returns a port that no socket of that kind has. For an address of one family, Linux may choose
+// a port that another process has in the other.
+func portFreeInBothFamilies(kind int) int {
+	fd := value(unix.Socket(unix.AF_INET6, kind, 0))
+	defer unix.Close(fd)
+	succeed(unix.Bind(fd, &unix.SockaddrInet6{}))
+	return value(unix.Getsockname(fd)).(*unix.SockaddrInet6).Port
+}
+
+// listenAtIPv6 listens at a port that is also free for IPv4.
+func listenAtIPv6(t *testing.T, network, ip string) net.Listener {
+	return listenAt(t, network, fmt.Sprintf("[%s]:%d", ip, portFreeInBothFamilies(unix.SOCK_STREAM)))
+}
+
 func ipOf(a unix.Sockaddr) string { return netip.AddrFrom16(a.(*unix.SockaddrInet6).Addr).String() }
 
 func ipv6Stream(t *testing.T) {
-	l := listenAt(t, "tcp", "[::1]:0")
+	l := listenAtIPv6(t, "tcp", "::1")
 	client, server := dialSocket(t, "tcp", l.Addr().String()), acceptConn(t, l)
 	sendText(t, client, "ping")
 	expectText(t, server, "ping")
@@ -93,7 +107,7 @@ func ipv6DualStack(t *testing.T) {
 }
 
 func ipv6Only(t *testing.T) {
-	l := listenAt(t, "tcp6", "[::]:0")
+	l := listenAtIPv6(t, "tcp6", "::")
 	dialSocket(t, "tcp", atPortOf("::1", l.Addr()))
 	wantErr(t, "127.0.0.1", errorOf(net.Dial("tcp", atPortOf("127.0.0.1", l.Addr()))), syscall.ECONNREFUSED)
 	onSocket(t, l.(*net.TCPListener), func(fd int) {
@@ -133,13 +147,14 @@ func ipv6SharedPorts(t *testing.T) {
 		{"::1", "0.0.0.0", nil},
 		{"::1", "127.0.0.1", nil},
 	} {
-		port := value(unix.Getsockname(value(bind(t, c.first, 0)))).(*unix.SockaddrInet6).Port
+		port := portFreeInBothFamilies(unix.SOCK_DGRAM)
+		value(bind(t, c.first, port))
 		wantErr(t, c.second+" beside "+c.first, errorOf(bind(t, c.second, port)), c.want)
 	}
 }
 
 func ipv6TimeWait(t *testing.T) {
-	l := listenAt(t, "tcp", "[::1]:0")
+	l := listenAtIPv6(t, "tcp", "::1")
 	client, server := dialSocket(t, "tcp", l.Addr().String()), acceptConn(t, l)
 	server.Close()
 	readError(client)
