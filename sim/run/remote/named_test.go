@@ -25,6 +25,7 @@ func TestNamedOperationsKeepTheTypesThatReportsRead(t *testing.T) {
 		findingOf(ops.Decisions{At: "n3"}, map[string]ops.Decision{"c3.1": ops.Committed}),
 		findingOf(ops.Lock{Kind: ops.Acquire, Name: "a", Wait: time.Second}, ops.LockResult{Answer: ops.Granted, Token: 7}),
 		findingOf(ops.Kafka{Kind: ops.Send, Key: "k"}, ops.KafkaResult{Kind: ops.Send, Offset: 3}),
+		findingOf(ops.Txn{Steps: []ops.Step{{Kind: ops.StepRead, Key: "x"}}}, visualize.Described("a model's words")),
 	} {
 		checkArrives(t, f, f)
 	}

@@ -1,6 +1,7 @@
 package remote
 
 import (
+	"distsim/internal/checking/visualize"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 	"distsim/sim/run"
@@ -28,11 +29,16 @@ func transactionsOf(findings []run.Finding) transactions {
 	return all
 }
 
-// restore puts the transactions in place of their texts.
+// restore puts the transactions in place of their texts. It keeps an output that a model has described.
 func (t transactions) restore(facts *run.Facts) {
 	eachNamed(facts, func(op *history.Op) {
-		if txn, ok := t[op.ID]; ok {
-			op.Input, op.Output = txn.Input, txn.Output
+		txn, ok := t[op.ID]
+		if !ok {
+			return
+		}
+		op.Input = txn.Input
+		if _, described := op.Output.(visualize.Described); !described {
+			op.Output = txn.Output
 		}
 	})
 }
