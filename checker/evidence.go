@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"distsim/checker/internal/gallop"
+	"distsim/internal/checking/falsified"
 	"distsim/sim/history"
 )
 
@@ -54,6 +55,9 @@ func (q *inquiry) culprit(found finding) history.Op {
 	}
 	answers := q.answersUntil(everything)
 	slices.SortStableFunc(answers, func(a, b history.Op) int { return cmp.Compare(a.Returned, b.Returned) })
+	if falsified.Is(q.ops) { // only its verdict is used, so a shorter prefix is not worth a search
+		return answers[len(answers)-1]
+	}
 	first, _ := slices.BinarySearchFunc(answers, found.reach, func(o history.Op, r uint64) int { return cmp.Compare(o.Returned, r) })
 	return answers[gallop.First(first, len(answers)-1, func(i int) bool { return q.impossible(answers[i].Returned) })]
 }
@@ -120,6 +124,9 @@ const (
 func (q *inquiry) core(culprit history.Op) []history.Op {
 	needed := q.answersUntil(culprit.Returned)
 	needed = slices.DeleteFunc(needed, func(o history.Op) bool { return o.ID == culprit.ID })
+	if falsified.Is(q.ops) { // only its verdict is used
+		return needed
+	}
 	left := min(coreBudget, Budget(q.budget.steps()))
 	doubted := map[history.ID]bool{}
 	for size := len(needed); size > 0 && left > 0; size /= 2 {

@@ -10,6 +10,7 @@ import (
 	"distsim/checker"
 	. "distsim/checker/internal/histories"
 	"distsim/checker/spec"
+	"distsim/internal/checking/falsified"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 )
@@ -213,6 +214,37 @@ func TestGeneralExplanationIsMinimal(t *testing.T) {
 	}
 	if sizes[1] == 0 || sizes[2] == 0 || sizes[3] == 0 {
 		t.Errorf("sizes of evidence are %v, want small and large ones", sizes)
+	}
+}
+
+// Each test shows its checker many falsified histories, and to explain one takes far longer than to refute it.
+func TestAFalsifiedHistoryIsRefutedWithoutFurtherSearches(t *testing.T) {
+	plain := spec.KV()
+	plain.Order, plain.Culprit, plain.Explain, plain.Refute = nil, nil, nil, nil
+	check := func(h []history.Op) checker.Result {
+		results, err := checker.Linearizable(h, plain, 0)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return results[0]
+	}
+	var ofVerdicts, ofAllSearches int64
+	for seed := range uint64(50) {
+		h := Random(Shape{Clients: 3, Keys: 1, Ops: 20, Lies: 10}, rand.New(rand.NewPCG(seed, 5)).IntN)
+		explained := check(h)
+		falsified.Mark(h)
+		refuted := check(h)
+		if refuted.Verdict != explained.Verdict {
+			t.Fatalf("seed %d: the verdict is %v with the mark, and %v without it", seed, refuted.Verdict, explained.Verdict)
+		}
+		if refuted.Verdict == checker.Violated {
+			ofVerdicts += refuted.Steps
+			ofAllSearches += refuted.Evidence.Work
+		}
+	}
+	// Work also counts the comparisons of states, which add a few percent.
+	if ofVerdicts == 0 || ofAllSearches > ofVerdicts*11/10 {
+		t.Errorf("the verdicts took %d steps, but all searches took %d", ofVerdicts, ofAllSearches)
 	}
 }
 

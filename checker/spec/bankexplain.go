@@ -288,10 +288,10 @@ func (r ruling) because(anomaly string, named []*deal, format string, args ...an
 	e := checker.Explanation{
 		Anomaly:  anomaly,
 		Sentence: fmt.Sprintf(format, args...),
-		Ops:      []history.Op{r.x.Op},
+		Ops:      []history.Op{*r.x.Op},
 	}
 	for _, d := range named {
-		e.Ops = append(e.Ops, d.Op)
+		e.Ops = append(e.Ops, *d.Op)
 	}
 	return e
 }

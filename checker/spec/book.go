@@ -21,7 +21,7 @@ type book struct {
 
 // deal is what is known of one transaction.
 type deal struct {
-	history.Op
+	*history.Op
 	in       ops.Transaction
 	out      ops.Settlement
 	moves    bool    // it took effect, or may have
@@ -49,9 +49,9 @@ const (
 func (b *bank) read(part []history.Op) *book {
 	k := &book{bank: b, deals: make([]deal, len(part)), moved: make([][]*deal, len(b.accounts))}
 	amounts := make([]int64, len(part)*len(b.accounts))
-	var accounts []int
-	for i, o := range part {
-		d := &k.deals[i]
+	accounts := make([]int, 0, 2*len(part)) // a transfer has two legs
+	for i := range part {
+		o, d := &part[i], &k.deals[i]
 		d.Op, d.in, d.lo, d.hi = o, o.Input.(ops.Transaction), o.Invoked, never
 		d.out, _ = o.Output.(ops.Settlement)
 		if o.Outcome != history.Unknown {
@@ -80,7 +80,7 @@ func (d *deal) settled() bool {
 type page struct {
 	rest int64   // what the open transactions must add up to
 	open []*deal // those on the account that may have taken effect before
-	sums [1 << openLimit]int64
+	sums []int64 // scratch: the sum of each choice of them
 }
 
 // openLimit bounds the work on a page, which doubles with each open transaction.
@@ -113,6 +113,9 @@ func (k *book) turn(x *deal, i int) *page {
 func (p *page) solve(account int) (all, some uint, found bool) {
 	if len(p.open) > openLimit {
 		return 0, ^uint(0), true
+	}
+	if choices := 1 << len(p.open); len(p.sums) < choices {
+		p.sums = make([]int64, choices)
 	}
 	all = ^uint(0)
 	for choice := uint(0); choice < 1<<len(p.open); choice++ {

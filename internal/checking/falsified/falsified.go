@@ -21,16 +21,20 @@ func Mark(h []history.Op) {
 	}
 }
 
+// Is reports whether a history, or a part of one, has been marked.
+func Is(h []history.Op) bool {
+	for i := range h {
+		if h[i].Outcome == history.OK {
+			return h[i].Note == note
+		}
+	}
+	return false
+}
+
 // Budget is the number of steps for a history that would otherwise get the usual number.
 func Budget(h []history.Op, usual int64) int64 {
-	for i := range h {
-		if h[i].Outcome != history.OK {
-			continue
-		}
-		if h[i].Note == note {
-			return leastSteps + stepsPerOperation*int64(len(h))
-		}
-		break
+	if Is(h) {
+		return leastSteps + stepsPerOperation*int64(len(h))
 	}
 	return usual
 }
