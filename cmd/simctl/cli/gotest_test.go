@@ -21,6 +21,7 @@ import (
 func inModule(t *testing.T, folder string) *invocation {
 	testlevel.Costly(t)
 	testlevel.Reads(t, "../../../sim/run/*/*_test.go") // the systems that --test names
+	testlevel.Reads(t, "../../../sim/run/remote/endtoend/*_test.go")
 	return &invocation{t: t, dir: filepath.Join("..", "..", "..", folder), real: true, env: []string{linkOnce()}}
 }
 
@@ -67,6 +68,22 @@ func TestSystemOfAGoTest(t *testing.T) {
 	}
 	if again := inModule(t, "").run("run", plans[0], "--check-determinism", "-v"); again.code != 1 || !strings.Contains(again.stdout, "two runs agree") {
 		t.Errorf("run of the plan: exit %d\n%s%s", again.code, again.stdout, again.stderr)
+	}
+}
+
+// These rows need the fields of operations, which simctl gets from another process.
+func TestOperationsOfAGoTestAreDescribedAsInGoTest(t *testing.T) {
+	if testing.Short() {
+		t.Skip("compiles a test binary")
+	}
+	for test, want := range map[string]string{
+		"TestLock":   "audit acquire(l1, wait 20ms) does not get the lock within 20ms", // no finding names it
+		"TestOrders": `audit effects(charge) does not list "o2"`,
+	} {
+		r := inModule(t, "").run("run", "--test", "distsim/sim/run/remote/endtoend."+test, "--seed", "97")
+		if r.code != 1 || !strings.Contains(r.stdout, want) {
+			t.Errorf("%s: exit %d, want 1 and %q\n%s%s", test, r.code, want, r.stdout, r.stderr)
+		}
 	}
 }
 

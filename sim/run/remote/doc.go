@@ -11,5 +11,6 @@
 // also lowers its parameters. simtest.Run answers the requests; a test harness of your own calls
 // [ServeSubject]. In a result, Trace.NodeNames has the names of servers, which planfile.DecodeNamed
 // accepts in a plan. Auditor is the client that the audit has added, and WorkloadClients counts the
-// clients of the workload. Operations are texts.
+// clients of the workload. The inputs and outputs of Operations are texts, except those of locks and
+// transactions. Op.Call and fmt.Sprint work for all of them.
 package remote

@@ -14,33 +14,49 @@ import (
 
 // reportedTypes are the inputs and outputs whose fields reports and shrinking read. The operations that findings name
 // keep these types in the other process, so that simctl describes a failure as go test does.
-// Transactions are sent separately, in the form that older builds read.
 func reportedTypes() typeTable {
 	return typesOf(
-		ops.Kafka{}, ops.KafkaResult{}, ops.Lock{}, ops.LockResult{},
+		ops.Kafka{}, ops.KafkaResult{}, ops.Lock{}, ops.LockResult{}, ops.Txn{}, ops.TxnResult{},
 		ops.Effects{}, []string{}, ops.Decisions{}, map[string]ops.Decision{}, map[string]string{},
 		spec.RegisterOp[int64]{}, spec.RegisterOp[uint64]{}, spec.RegisterOp[string]{}, visualize.Described(""),
 	)
 }
 
-// packNamed packs the operations that findings name, if their input or output has one of the reportedTypes.
+// packNamed packs the operations that findings name.
 func packNamed(findings []run.Finding) []typedOp {
-	if len(findings) == 0 {
+	var named []history.Op
+	for i := range findings {
+		named = append(named, findings[i].Ops...)
+	}
+	return packReported(named)
+}
+
+// packHistory packs the operations on locks and the transactions. An outline reads their fields even if no finding names them.
+func packHistory(h []history.Op) []typedOp {
+	var described []history.Op
+	for _, op := range h {
+		switch op.Input.(type) {
+		case ops.Lock, ops.Txn:
+			described = append(described, op)
+		}
+	}
+	return packReported(described)
+}
+
+// packReported packs the operations whose input or output has one of the reportedTypes.
+func packReported(h []history.Op) []typedOp {
+	if len(h) == 0 {
 		return nil
 	}
 	packer := request{Types: slices.Collect(maps.Keys(reportedTypes()))}
-	var packed []typedOp
-	for i := range findings {
-		packed = append(packed, packer.pack(findings[i].Ops)...)
-	}
-	return slices.DeleteFunc(packed, func(op typedOp) bool { return op.Input.Type == "" && op.Output.Type == "" })
+	return slices.DeleteFunc(packer.pack(h), func(op typedOp) bool { return op.Input.Type == "" && op.Output.Type == "" })
 }
 
-// restoreNamed puts values in place of the texts of the operations that findings name. An operation stays as it is if
-// its values cannot be read, as when the other build has changed their type.
-func restoreNamed(packed []typedOp, facts *run.Facts) {
+// restorer returns a function that puts the packed values in place of the texts of an operation. An operation stays
+// as it is if its values cannot be read, as when the other build has changed their type.
+func restorer(packed []typedOp) func(*history.Op) {
 	if len(packed) == 0 {
-		return
+		return func(*history.Op) {}
 	}
 	types := reportedTypes()
 	restored := map[wording]history.Op{}
@@ -55,11 +71,11 @@ func restoreNamed(packed []typedOp, facts *run.Facts) {
 		}
 		restored[wordingOf(texts)] = op
 	}
-	eachNamed(facts, func(op *history.Op) {
+	return func(op *history.Op) {
 		if typed, ok := restored[wordingOf(*op)]; ok {
 			op.Input, op.Output, op.Asked = typed.Input, typed.Output, typed.Asked
 		}
-	})
+	}
 }
 
 // wording identifies an operation of a finding. Its ID is not enough, because each checker may simplify it differently.

@@ -1,12 +1,15 @@
 package remote
 
 import (
+	"reflect"
+	"slices"
 	"testing"
 	"time"
 
 	"distsim/checker"
 	"distsim/checker/spec"
 	"distsim/internal/checking/visualize"
+	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 	"distsim/sim/run"
@@ -55,8 +58,27 @@ func TestAnUnreadableOperationStaysAText(t *testing.T) {
 	packed := packNamed([]run.Finding{sent})
 	packed[0].Input.JSON = []byte(`{"At": 3}`)
 	facts := run.Facts{Findings: []run.Finding{*portable(&sent)}}
-	restoreNamed(packed, &facts)
+	eachNamed(&facts, restorer(packed))
 	if got := facts.Findings[0].Ops[0].Input; got != text("decisions(n3)") {
 		t.Errorf("got the input %#v, want its text", got)
+	}
+}
+
+func TestTheHistoryKeepsTheTypesOfLocksAndTransactions(t *testing.T) {
+	var sent []history.Op
+	for _, f := range []run.Finding{
+		findingOf(ops.Lock{Kind: ops.Acquire, Name: "a", Wait: time.Second}, ops.LockResult{Answer: ops.Granted, Token: 7}),
+		findingOf(ops.Txn{Steps: []ops.Step{{Kind: ops.StepRead, Key: "x"}}}, ops.TxnResult{Reads: []ops.TxnRead{{Key: "x", List: []string{"1"}}}}),
+		findingOf(colour(1), colour(2)),
+	} {
+		sent = append(sent, f.Ops...)
+	}
+	want := slices.Clone(sent)
+	want[2].Input, want[2].Output = text("red"), text("red")
+
+	trace := sim.TraceOf(sim.New(sim.Config{}).Trace(), []sim.Record{{}}) // the history is sent only with records
+	got := transmitted(t, &run.Result{Trace: trace, Operations: sent}).Operations
+	if !reflect.DeepEqual(got, want) {
+		t.Errorf("got %#v, want %#v", got, want)
 	}
 }

@@ -25,9 +25,20 @@ func TestCycleReachesTheOtherProcess(t *testing.T) {
 // checkArrives sends a finding to the other process, and compares what that receives.
 func checkArrives(t *testing.T, sent, want run.Finding) {
 	t.Helper()
-	r := &run.Result{Plan: faults.Plan{Version: faults.Version, Scenario: "store", Seed: 1}, Trace: sim.New(sim.Config{}).Trace()}
-	r.Build, r.Findings, r.Properties = "other", []run.Finding{sent}, []run.Property{{Finding: &sent}}
+	r := &run.Result{Trace: sim.New(sim.Config{}).Trace()}
+	r.Findings, r.Properties = []run.Finding{sent}, []run.Property{{Finding: &sent}}
+	got := transmitted(t, r)
+	for _, f := range []run.Finding{got.Findings[0], *got.Properties[0].Finding} {
+		if !reflect.DeepEqual(f, want) {
+			t.Errorf("got %#v, want %#v", f, want)
+		}
+	}
+}
 
+// transmitted is what the other process receives of a result.
+func transmitted(t *testing.T, r *run.Result) *run.Result {
+	t.Helper()
+	r.Plan, r.Build = faults.Plan{Version: faults.Version, Scenario: "store", Seed: 1}, "other"
 	gob.Register(text(""))
 	var wire bytes.Buffer
 	var received reply
@@ -41,9 +52,5 @@ func checkArrives(t *testing.T, sent, want run.Finding) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, f := range []run.Finding{got.Findings[0], *got.Properties[0].Finding} {
-		if !reflect.DeepEqual(f, want) {
-			t.Errorf("got %#v, want %#v", f, want)
-		}
-	}
+	return got
 }
