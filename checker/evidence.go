@@ -55,9 +55,6 @@ func (q *inquiry) culprit(found finding) history.Op {
 	}
 	answers := q.answersUntil(everything)
 	slices.SortStableFunc(answers, func(a, b history.Op) int { return cmp.Compare(a.Returned, b.Returned) })
-	if falsified.Is(q.ops) { // only its verdict is used, so a shorter prefix is not worth a search
-		return answers[len(answers)-1]
-	}
 	first, _ := slices.BinarySearchFunc(answers, found.reach, func(o history.Op, r uint64) int { return cmp.Compare(o.Returned, r) })
 	return answers[gallop.First(first, len(answers)-1, func(i int) bool { return q.impossible(answers[i].Returned) })]
 }
@@ -124,7 +121,7 @@ const (
 func (q *inquiry) core(culprit history.Op) []history.Op {
 	needed := q.answersUntil(culprit.Returned)
 	needed = slices.DeleteFunc(needed, func(o history.Op) bool { return o.ID == culprit.ID })
-	if falsified.Is(q.ops) { // only its verdict is used
+	if falsified.Is(q.ops) { // no report shows it, so a shorter list is not worth the searches
 		return needed
 	}
 	left := min(coreBudget, Budget(q.budget.steps()))

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"runtime"
+	"slices"
 	"strings"
 	"testing"
 
@@ -217,34 +218,38 @@ func TestGeneralExplanationIsMinimal(t *testing.T) {
 	}
 }
 
-// Each test shows its checker many falsified histories, and to explain one takes far longer than to refute it.
-func TestAFalsifiedHistoryIsRefutedWithoutFurtherSearches(t *testing.T) {
+// A test shows its checker many falsified histories. A Judge may look at the culprit, but no report lists the other answers.
+func TestTheAnswersOfAFalsifiedHistoryAreNotMinimized(t *testing.T) {
 	plain := spec.KV()
 	plain.Order, plain.Culprit, plain.Explain, plain.Refute = nil, nil, nil, nil
-	check := func(h []history.Op) checker.Result {
-		results, err := checker.Linearizable(h, plain, 0)
+	check := func(h []history.Op, budget int64) checker.Result {
+		results, err := checker.Linearizable(h, plain, checker.Budget(budget))
 		if err != nil {
 			t.Fatal(err)
 		}
 		return results[0]
 	}
-	var ofVerdicts, ofAllSearches int64
+	var usualWork, markedWork int64
 	for seed := range uint64(50) {
 		h := Random(Shape{Clients: 3, Keys: 1, Ops: 20, Lies: 10}, rand.New(rand.NewPCG(seed, 5)).IntN)
-		explained := check(h)
-		falsified.Mark(h)
-		refuted := check(h)
-		if refuted.Verdict != explained.Verdict {
-			t.Fatalf("seed %d: the verdict is %v with the mark, and %v without it", seed, refuted.Verdict, explained.Verdict)
+		copied := slices.Clone(h)
+		falsified.Mark(copied)
+		budget := falsified.Budget(copied, 0) // the mark sets a budget, so both checks get that one
+		usual, marked := check(h, budget), check(copied, budget)
+		if marked.Verdict != usual.Verdict {
+			t.Fatalf("seed %d: the verdict is %v with the mark, and %v without it", seed, marked.Verdict, usual.Verdict)
 		}
-		if refuted.Verdict == checker.Violated {
-			ofVerdicts += refuted.Steps
-			ofAllSearches += refuted.Evidence.Work
+		if marked.Verdict != checker.Violated {
+			continue
 		}
+		if marked.Ops[0].ID != usual.Ops[0].ID {
+			t.Errorf("seed %d: the culprit is %v with the mark, and %v without it", seed, marked.Ops[0], usual.Ops[0])
+		}
+		usualWork += usual.Evidence.Work
+		markedWork += marked.Evidence.Work
 	}
-	// Work also counts the comparisons of states, which add a few percent.
-	if ofVerdicts == 0 || ofAllSearches > ofVerdicts*11/10 {
-		t.Errorf("the verdicts took %d steps, but all searches took %d", ofVerdicts, ofAllSearches)
+	if markedWork >= usualWork/2 {
+		t.Errorf("the searches took %d steps with the mark, and %d without it; want less than half", markedWork, usualWork)
 	}
 }
 
