@@ -78,7 +78,7 @@ func restorer(packed []typedOp) func(*history.Op) {
 	}
 }
 
-// wording identifies an operation of a finding. Its ID is not enough, because each checker may simplify it differently.
+// wording identifies an operation. Its ID is not enough, because each checker may simplify it differently.
 type wording struct {
 	id           history.ID
 	call, result string

@@ -64,7 +64,7 @@ func TestAnUnreadableOperationStaysAText(t *testing.T) {
 	}
 }
 
-func TestTheHistoryKeepsTheTypesOfLocksAndTransactions(t *testing.T) {
+func TestTheHistoryOfAFailureKeepsTheTypesOfLocksAndTransactions(t *testing.T) {
 	var sent []history.Op
 	for _, f := range []run.Finding{
 		findingOf(ops.Lock{Kind: ops.Acquire, Name: "a", Wait: time.Second}, ops.LockResult{Answer: ops.Granted, Token: 7}),
@@ -77,7 +77,9 @@ func TestTheHistoryKeepsTheTypesOfLocksAndTransactions(t *testing.T) {
 	want[2].Input, want[2].Output = text("red"), text("red")
 
 	trace := sim.TraceOf(sim.New(sim.Config{}).Trace(), []sim.Record{{}}) // the history is sent only with records
-	got := transmitted(t, &run.Result{Trace: trace, Operations: sent}).Operations
+	failure := &run.Result{Trace: trace, Operations: sent}
+	failure.Findings = []run.Finding{{Verdict: checker.Stalled}}
+	got := transmitted(t, failure).Operations
 	if !reflect.DeepEqual(got, want) {
 		t.Errorf("got %#v, want %#v", got, want)
 	}

@@ -19,7 +19,7 @@ var exportedTypes = []any{
 	jepsen.Call{}, jepsen.Reply{}, snowflake.Ask{},
 }
 
-// FetchValues prepares the operations of a run for export. Those of a go test have come as texts.
+// FetchValues prepares the operations of a run for export. Those of a go test have mostly come as texts.
 func (s *Subject) FetchValues(r *run.Result) error {
 	if k, ok := s.kind.(*goTest); ok {
 		return k.host.Internals().Values(r, exportedTypes...)
