@@ -61,8 +61,12 @@ func (q *inquiry) culprit(found finding) history.Op {
 
 // named returns the operations with these names, by invocation.
 func (q *inquiry) named(ids []history.ID) (list []history.Op) {
+	wanted := map[history.ID]bool{}
+	for _, id := range ids {
+		wanted[id] = true
+	}
 	for _, o := range q.ops {
-		if slices.Contains(ids, o.ID) {
+		if wanted[o.ID] {
 			list = append(list, o)
 		}
 	}
@@ -118,10 +122,12 @@ const (
 // core returns the answers that are needed for the contradiction with the
 // culprit's, by invocation: none can be spared, as far as the budget reached. It puts ever smaller groups of the others in doubt
 // and keeps them there as long as no order exists even so.
+//
+// No report lists the answers of a falsified history, so core returns all of them.
 func (q *inquiry) core(culprit history.Op) []history.Op {
 	needed := q.answersUntil(culprit.Returned)
 	needed = slices.DeleteFunc(needed, func(o history.Op) bool { return o.ID == culprit.ID })
-	if falsified.Is(q.ops) { // no report shows it, so a shorter list is not worth the searches
+	if falsified.Is(q.ops) {
 		return needed
 	}
 	left := min(coreBudget, Budget(q.budget.steps()))

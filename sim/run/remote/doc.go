@@ -11,6 +11,6 @@
 // also lowers its parameters. simtest.Run answers the requests; a test harness of your own calls
 // [ServeSubject]. In a result, Trace.NodeNames has the names of servers, which planfile.DecodeNamed
 // accepts in a plan. Auditor is the client that the audit has added, and WorkloadClients counts the
-// clients of the workload. The inputs and outputs of Operations are texts. In a failure, those of locks
-// and transactions may keep their types. Op.Call and fmt.Sprint work for both forms.
+// clients of the workload. The inputs and outputs of Operations are texts. In a run with a finding, those
+// of locks and transactions may keep their types. Op.Call and fmt.Sprint work for both forms.
 package remote
