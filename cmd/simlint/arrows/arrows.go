@@ -15,8 +15,11 @@ import (
 	"distsim/internal/self"
 )
 
-// constants is the package that names this module, which every package may import.
-const constants = self.Prefix + "internal/self"
+// Every package may import the one that names this module, and may raise a doubt.
+const (
+	constants = self.Prefix + "internal/self"
+	doubts    = self.Prefix + "internal/doubt"
+)
 
 // Arrow is one row of the table. Patterns are import paths; a trailing "/..."
 // includes everything below, "std" is the standard library, "any" everything.
@@ -81,7 +84,7 @@ func Check(rules Rules, g Graph) []string {
 
 func (r Rules) check(arrow Arrow, from string, to Import) []string {
 	var broken []string
-	if !matchesAny(arrow.To, to.Path) && to.Path != constants {
+	if !matchesAny(arrow.To, to.Path) && to.Path != constants && to.Path != doubts {
 		broken = append(broken, fmt.Sprintf("%s: %s -> %s is no arrow: %s (may import %s)",
 			to.At, from, to.Path, arrow.Why, strings.Join(arrow.To, ", ")))
 	}

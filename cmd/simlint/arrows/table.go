@@ -78,7 +78,7 @@ func Design() Rules {
 			{own + "cmd/simfleet/...", own + "cmd/simfleet/...", "its server would double the time that simctl takes to build"},
 		},
 		Reach: []Reach{
-			{own + "sim", []string{"std", own + "sim", history, role, hosted, volume, guestTypes, kernel, schedule, advice, evidence, semantics},
+			{own + "sim", []string{"std", own + "sim", history, role, hosted, volume, guestTypes, kernel, schedule, advice, doubts, evidence, semantics},
 				"whoever imports sim compiles only the standard library"},
 		},
 	}

@@ -1,0 +1,144 @@
+package doubt
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// A Name says what kind of doubt something is. Users write names into their tests, so a released one never changes.
+type Name string
+
+// A Class is what a doubt becomes, unless the test accepts it. Of several, the highest counts.
+type Class int
+
+// The classes.
+const (
+	Scope        Class = iota // a statement about what the test has not asked for; it passes
+	Inconclusive              // something that the test itself claims was not tested
+	Mistake                   // an error of the test's set-up
+	Bug                       // evidence of a bug in the code under test
+)
+
+// A Basis is the evidence that a doubt needs. All but Certain depend on which seeds have run, so fixed seeds decide them.
+type Basis int
+
+// The bases.
+const (
+	Certain Basis = iota // one run is enough
+	Seen                 // some run shows it, but few runs are watched for it
+	Absence              // no run has shown something
+	Share                // too many runs have it
+)
+
+// The names.
+const (
+	NoOperations      Name = "no-operations"
+	NoSuccess         Name = "no-success"
+	CannotFail        Name = "checker-cannot-fail"
+	IdleProperty      Name = "idle-property"
+	FailingOperations Name = "failing-operations"
+	NeverServedAgain  Name = "never-served-again"
+	UnfinishedClients Name = "unfinished-clients"
+	NoFaults          Name = "no-faults"
+	MissingCoverage   Name = "missing-coverage"
+	UnusedChoice      Name = "unused-choice"
+	SkippedRuns       Name = "skipped-runs"
+	Undecided         Name = "undecided-history"
+	OtherCause        Name = "known-cause-changed"
+	NoBaseline        Name = "no-baseline"
+
+	NoChecker     Name = "no-checker"
+	UnusedSetting Name = "unused-setting"
+	UnsoundModel  Name = "unsound-model"
+	SharedMemory  Name = "shared-memory"
+	RealWorld     Name = "real-world"
+	OuterVariable Name = "outer-variable"
+	LostChange    Name = "value-receiver"
+	BadRecording  Name = "bad-recording"
+	NotServing    Name = "not-serving"
+
+	Waste     Name = "needless-work"
+	Exception Name = "exception"
+
+	Note Name = "note"
+)
+
+// A Kind is a row of the table of names.
+type Kind struct {
+	Name    Name
+	Class   Class
+	Basis   Basis
+	Meaning string // for the manual
+}
+
+// Kinds lists every name.
+var Kinds = []Kind{
+	{NoOperations, Inconclusive, Absence, "there is a checker, but no client records an operation"},
+	{NoSuccess, Inconclusive, Absence, "no operation succeeds, or none of one guest, or none of one kind that a test kit needs"},
+	{CannotFail, Inconclusive, Absence, "the checker accepts every falsified history"},
+	{IdleProperty, Inconclusive, Absence, "an invariant of the test never has anything to check"},
+	{FailingOperations, Inconclusive, Share, "most operations of guests fail with one error"},
+	{NeverServedAgain, Inconclusive, Share, "in a fifth of the runs, no operation succeeds any more after some fault"},
+	{UnfinishedClients, Inconclusive, Absence, "the clients never finish their work"},
+	{NoFaults, Inconclusive, Absence, "the test lists faults, but none takes effect"},
+	{MissingCoverage, Inconclusive, Certain, "no run reaches an item of the required coverage"},
+	{UnusedChoice, Inconclusive, Absence, "a listed value or an action is never used, or `Buggify` is never asked"},
+	{SkippedRuns, Inconclusive, Absence, "the test skips every run"},
+	{Undecided, Inconclusive, Certain, "a checker cannot decide a history that points to a bug"},
+	{OtherCause, Inconclusive, Certain, "seeds fail with a known cause, although the plan of that cause passes"},
+	{NoBaseline, Inconclusive, Certain, "the test has a probe, but its run without faults is incomplete"},
+
+	{NoChecker, Mistake, Certain, "clients record operations, but nothing checks them"},
+	{UnusedSetting, Mistake, Certain, "a setting cannot take effect"},
+	{UnsoundModel, Mistake, Seen, "a model changes or shares its states, is not deterministic, or accepts a real answer as unknown"},
+	{SharedMemory, Mistake, Seen, "nodes, boots or runs share memory that changes"},
+	{RealWorld, Mistake, Certain, "the code of a node uses the real clock, files, network, randomness or goroutines"},
+	{OuterVariable, Mistake, Certain, "the code of a server changes a variable outside the node"},
+	{LostChange, Mistake, Certain, "a method of a node changes a copy of its receiver"},
+	{BadRecording, Mistake, Certain, "a guest records operations or assertions in a way that hides them or leaks a secret"},
+	{NotServing, Mistake, Certain, "without any fault, a guest exits, does not start, or cannot be reached"},
+
+	{Waste, Bug, Certain, "a test kit sees work that a correct protocol rarely does, such as a log that grows while it is idle"},
+	{Exception, Bug, Certain, "a guest has an uncaught exception, a recovered panic, a crashed child process or a busy loop"},
+
+	{Note, Scope, Certain, "a limit of distsim, or the result of an experiment that the test has not asked for"},
+}
+
+// Kind is the row of a name. One that this build does not know is a statement of scope.
+func (n Name) Kind() Kind {
+	if i := slices.IndexFunc(Kinds, func(k Kind) bool { return k.Name == n }); i >= 0 {
+		return Kinds[i]
+	}
+	return Kind{Name: n}
+}
+
+// Accepted are the names of the doubts that a test accepts.
+type Accepted []string
+
+// Has reports whether a doubt is accepted.
+func (a Accepted) Has(name Name) bool { return slices.Contains(a, string(name)) }
+
+// With returns the union, sorted.
+func (a Accepted) With(more ...string) Accepted {
+	if !slices.ContainsFunc(more, func(name string) bool { return !slices.Contains(a, name) }) {
+		return a
+	}
+	return slices.Compact(slices.Sorted(slices.Values(slices.Concat(a, more))))
+}
+
+// Check returns an error for a name that no doubt has.
+func (a Accepted) Check() error {
+	var names []string
+	for _, k := range Kinds {
+		if k.Class != Scope {
+			names = append(names, string(k.Name))
+		}
+	}
+	for _, name := range a {
+		if !slices.Contains(names, name) {
+			return fmt.Errorf("no doubt has the name %q; want one of %s", name, strings.Join(slices.Sorted(slices.Values(names)), ", "))
+		}
+	}
+	return nil
+}
