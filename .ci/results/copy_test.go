@@ -9,7 +9,7 @@ import (
 func gateClone(t *testing.T, probe string) clone {
 	c := newClone(t, map[string]string{"README.md": "a page", "kept": "committed", "deleted": ""})
 	c.run(`mkdir .ci && cp "$CI"/{run,copy,paths,sections} .ci`)
-	c.append(".ci/sections", "releases=(); gate=(probe); costs() { :; }; check_probe() { "+probe+"; }\n")
+	c.append(".ci/sections", "need_history() { :; }; gate=(probe); costs() { :; }; check_probe() { "+probe+"; }\n")
 	c.run("git add .ci")
 	return c
 }

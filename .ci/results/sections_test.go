@@ -10,7 +10,7 @@ import (
 
 // gate runs a script after .ci/sections, with the options of .ci/run.
 func gate(script string, args ...string) (string, error) {
-	const head = "set -euo pipefail; source .ci/sections; releases=(); need_tools() { :; }; costs() { :; }; "
+	const head = "set -euo pipefail; source .ci/sections; need_history() { :; }; need_tools() { :; }; costs() { :; }; "
 	cmd := exec.Command("bash", append([]string{"-c", head + script, "gate"}, args...)...)
 	cmd.Dir = "../.."
 	out, err := cmd.CombinedOutput()
@@ -19,12 +19,12 @@ func gate(script string, args ...string) (string, error) {
 
 // These sections run first, in each of the two lanes, and last.
 func TestAFailedCommandInAnySectionFailsTheGate(t *testing.T) {
-	const script = `for name in lint tests api speed; do eval "check_$name() { [ $name != '$1' ] | cat; echo $name went on; }"; done
-		run_sections lint tests api speed`
+	const script = `for name in lint tests compat speed; do eval "check_$name() { [ $name != '$1' ] | cat; echo $name went on; }"; done
+		run_sections lint tests compat speed`
 	if out, err := gate(script, "none"); err != nil || strings.Count(out, "went on") != 4 {
 		t.Errorf("without a failure: %v\n%s", err, out)
 	}
-	for _, name := range []string{"lint", "tests", "api", "speed"} {
+	for _, name := range []string{"lint", "tests", "compat", "speed"} {
 		out, err := gate(script, name)
 		if err == nil || !strings.Contains(out, "=== failed: "+name) || strings.Contains(out, name+" went on") || strings.Contains(out, "=== passed") {
 			t.Errorf("with a failure in %s: %v\n%s", name, err, out)
@@ -48,16 +48,16 @@ func TestTheEndOfTheLogRepeatsFailedTests(t *testing.T) {
 }
 
 func TestAKilledSectionFailsTheGate(t *testing.T) {
-	out, err := gate(`check_api() { kill -KILL $BASHPID; }; run_sections api`)
-	if err == nil || !strings.Contains(out, "=== failed: api") {
+	out, err := gate(`check_compat() { kill -KILL $BASHPID; }; run_sections compat`)
+	if err == nil || !strings.Contains(out, "=== failed: compat") {
 		t.Errorf("got %v, want a failure:\n%s", err, out)
 	}
 }
 
 func TestOnlyAFailureOfLintStopsLaterSections(t *testing.T) {
-	const script = `for name in lint tests api page speed; do eval "check_$name() { echo ran; [ $name != '$1' ]; }"; done
-		run_sections lint tests api page speed`
-	for failing, want := range map[string]int{"lint": 1, "tests": 5, "api": 5} {
+	const script = `for name in lint tests compat page speed; do eval "check_$name() { echo ran; [ $name != '$1' ]; }"; done
+		run_sections lint tests compat page speed`
+	for failing, want := range map[string]int{"lint": 1, "tests": 5, "compat": 5} {
 		if out, err := gate(script, failing); err == nil || strings.Count(out, ": ran\n") != want {
 			t.Errorf("with a failure in %s: got %v, want an error after %d sections:\n%s", failing, err, want, out)
 		}
@@ -66,16 +66,16 @@ func TestOnlyAFailureOfLintStopsLaterSections(t *testing.T) {
 
 func TestResumeSkipsOnlyWhatHasPassedForTheSameSources(t *testing.T) {
 	const script = `state=$1 sources=$2 resume=$3
-		for name in api page; do eval "check_$name() { echo ran; [ $name != '$4' ]; }"; done
-		run_sections api page`
+		for name in compat page; do eval "check_$name() { echo ran; [ $name != '$4' ]; }"; done
+		run_sections compat page`
 	state := t.TempDir()
 	for _, step := range []struct{ what, sources, resume, failing, want string }{
-		{"without an earlier run", "old", "1", "page", "api page"},
+		{"without an earlier run", "old", "1", "page", "compat page"},
 		{"after a failure", "old", "1", "", "page"},
 		{"after a pass", "old", "1", "", ""},
-		{"without --resume", "old", "", "api", "api page"},
-		{"after a pass and a later failure", "old", "1", "", "api"},
-		{"after an edit", "new", "1", "", "api page"},
+		{"without --resume", "old", "", "compat", "compat page"},
+		{"after a pass and a later failure", "old", "1", "", "compat"},
+		{"after an edit", "new", "1", "", "compat page"},
 	} {
 		out, err := gate(script, state, step.sources, step.resume, step.failing)
 		var ran []string

@@ -137,7 +137,6 @@ func filesOf(t *testing.T, repo fs.FS, extension string) (names []string) {
 			return err
 		case e.IsDir() && name != "." && (e.Name()[0] == '.' || e.Name() == "node_modules"):
 			return fs.SkipDir
-		case path.Ext(name) == ".go" && strings.HasPrefix(name, "testdata/compat/"): // they name the pages of their releases
 		case path.Ext(name) == extension:
 			names = append(names, name)
 		}
