@@ -49,6 +49,7 @@ const (
 	lazyRegexp = own + "internal/lazyregexp"
 	raftMirror = own + "internal/raftmirror"
 	semantics  = own + "internal/semantics"
+	testCache  = own + "internal/testcache"
 
 	guestTypes = own + "internal/guests"
 	bootCache  = own + "internal/guests/checkpoints"
@@ -94,7 +95,7 @@ func simArrows() []Arrow {
 			"the kernel imports it"},
 		{hosted, []string{"std", volume, guestTypes, evidence},
 			"the kernel imports it"},
-		{own + "sim/guest/...", []string{"std", semantics, own + "sim", history, hosted, volume, guests, kernel, lazyRegexp, child, own + "internal/checking/jepsen", own + "internal/checking/misuse", advice, evidence, own + "sim/guest/...", "golang.org/x/sys/unix"},
+		{own + "sim/guest/...", []string{"std", semantics, own + "sim", history, hosted, volume, guests, kernel, lazyRegexp, child, testCache, own + "internal/checking/jepsen", own + "internal/checking/misuse", advice, evidence, own + "sim/guest/...", "golang.org/x/sys/unix"},
 			"a guest is a node like any other, and does not know how it is tested"},
 		{own + "sim/guest/internal/system/...", []string{"std", semantics, own + "sim/guest/internal/system/..."},
 			"it becomes a part of a guest's standard library"},

@@ -3,36 +3,45 @@ package build
 import (
 	"fmt"
 	"os"
+	"path/filepath"
+	"slices"
 	"strings"
+
+	"distsim/internal/testcache"
 )
 
-// sourcesFormat lists the name of each package that was asked for, and the sources that can change.
+// sourcesFormat lists the name of each package that was asked for, and the sources of all but the standard library.
 const sourcesFormat = `{{if not .DepOnly}}name {{.Name}}
-{{end}}{{with .Module}}{{if or .Main (and .Replace (not .Replace.Version))}}source {{$.Dir}}
-source {{.GoMod}}
-{{range $.EmbedFiles}}source {{$.Dir}}/{{.}}
-{{end}}{{end}}{{end}}`
+{{end}}{{if not .Standard}}source {{.Dir}}
+{{with .Module}}source {{.GoMod}}
+{{end}}{{range .EmbedFiles}}source {{$.Dir}}/{{.}}
+{{end}}{{end}}`
 
-// inspect checks that the package is a program. It also opens its sources: go test reuses the result of a
-// test until a file changes that the test has opened.
+// inspect checks that the package is a program. It also tells go test which files and variables the program is made of.
 func (j *job) inspect() error {
 	if j.Test { // the running binary is made of the same sources
 		return nil
 	}
-	out, err := j.run("list", "-e", "-deps", "-buildvcs=false", "-f", sourcesFormat, j.Package)
+	out, err := j.run("list", "-e", "-deps", "-buildvcs=false", "-tags", j.tags(), "-f", sourcesFormat, j.Package)
 	if err != nil {
 		return err
 	}
+	sources := slices.Clone(j.tools.moduleFiles)
 	for line := range strings.Lines(string(out)) {
 		switch what, value, _ := strings.Cut(strings.TrimSuffix(line, "\n"), " "); {
 		case what == "name" && value != "main":
 			return fmt.Errorf("%s is package %s, not a program; name a main package, or call the library from a guest.Func", j.Package, value)
 		case what == "source":
-			if f, err := os.Open(value); err == nil {
-				f.Close()
-			}
+			sources = append(sources, value)
 		}
 	}
+	slices.Sort(sources)
+	for _, path := range slices.Compact(sources) {
+		if filepath.IsAbs(path) && !j.tools.inModuleCache(path) && !strings.HasPrefix(path, filepath.Dir(j.output)) { // the others never change
+			testcache.Depend(path)
+		}
+	}
+	_, _ = os.Getenv("GOFLAGS"), os.Getenv("GOWORK") // go test notes the variables that are read
 	return nil
 }
 

@@ -41,14 +41,15 @@ type toolchain struct {
 	tags    string // of GOFLAGS
 
 	moduleCache string
+	moduleFiles []string // the go.mod and go.work that select the versions of modules
 }
 
 func findToolchain(dir, arch string) (*toolchain, error) {
-	out, _, err := output(dir, nil, "go", "env", "-json", "GOROOT", "GOVERSION", "GOMODCACHE", "GOFLAGS")
+	out, _, err := output(dir, nil, "go", "env", "-json", "GOROOT", "GOVERSION", "GOMODCACHE", "GOFLAGS", "GOMOD", "GOWORK")
 	if err != nil {
 		return nil, fmt.Errorf("building a guest needs the go command: %w", err)
 	}
-	var env struct{ GOROOT, GOVERSION, GOMODCACHE, GOFLAGS string }
+	var env struct{ GOROOT, GOVERSION, GOMODCACHE, GOFLAGS, GOMOD, GOWORK string }
 	if err := json.Unmarshal(out, &env); err != nil {
 		return nil, fmt.Errorf("go env: %w", err)
 	}
@@ -62,7 +63,7 @@ func findToolchain(dir, arch string) (*toolchain, error) {
 	}
 	defer unlock()
 	t := &toolchain{goroot: env.GOROOT, arch: arch, overlay: filepath.Join(folder, "overlay.json"), tags: tagsIn(env.GOFLAGS)}
-	t.moduleCache = env.GOMODCACHE
+	t.moduleCache, t.moduleFiles = env.GOMODCACHE, []string{env.GOMOD, env.GOWORK}
 	if t.inModuleCache(env.GOROOT) { // downloaded; Go allows no overlay there
 		t.goroot = filepath.Join(folder, "goroot")
 		if err := os.Symlink(env.GOROOT, t.goroot); err != nil && !errors.Is(err, os.ErrExist) {
