@@ -10,6 +10,7 @@ import (
 	"os/exec"
 	"path"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strings"
 	"time"
@@ -48,7 +49,7 @@ func (g *Grader) grade(ctx context.Context, e *Exercise, dir string) (Result, er
 	if err != nil {
 		return Result{Verdict: NotChecked, Reason: err.Error()}, nil
 	}
-	packages := parsePackages(code)
+	packages, unread := parsePackages(code)
 	files, err := g.assemble(ctx, e, module, code, packages)
 	if err != nil {
 		return Result{}, err
@@ -61,7 +62,7 @@ func (g *Grader) grade(ctx context.Context, e *Exercise, dir string) (Result, er
 	if err := writeFiles(temp, files); err != nil {
 		return Result{}, err
 	}
-	r, err := g.buildAndRun(ctx, temp, packages)
+	r, err := g.buildAndRun(ctx, temp, packages, unread)
 	r.Details = strings.ReplaceAll(r.Details, temp+string(filepath.Separator), "")
 	r.Reason = strings.ReplaceAll(r.Reason, temp+string(filepath.Separator), "")
 	if r.Plan == "" {
@@ -75,8 +76,8 @@ func (g *Grader) grade(ctx context.Context, e *Exercise, dir string) (Result, er
 	return r, nil
 }
 
-// buildAndRun returns the verdict on a temporary module.
-func (g *Grader) buildAndRun(ctx context.Context, temp string, packages map[string]*codePackage) (Result, error) {
+// buildAndRun returns the verdict on a temporary module. unread is the error of parsePackages.
+func (g *Grader) buildAndRun(ctx context.Context, temp string, packages map[string]*codePackage, unread error) (Result, error) {
 	binary := filepath.Join(temp, "submission.test.exe")
 	out, err := child.GoCommand(ctx, temp, []string{"GOWORK=off"}, "test", "-c", "-mod=readonly", "-vet=off", "-ldflags=-s -w", "-o", binary, ".").CombinedOutput()
 	if _, failed := errors.AsType[*exec.ExitError](err); failed {
@@ -84,6 +85,10 @@ func (g *Grader) buildAndRun(ctx context.Context, temp string, packages map[stri
 	}
 	if err != nil {
 		return Result{}, err
+	}
+	if unread != nil { // its variables would go unwatched
+		const reason = "build simctl with the Go that compiles this code; %s, which has built it, cannot parse %v"
+		return Result{Verdict: NotChecked, Reason: fmt.Sprintf(reason, runtime.Version(), unread)}, nil
 	}
 	for _, folder := range slices.Sorted(maps.Keys(packages)) {
 		if name := packages[folder].assigned(); name != "" {

@@ -26,10 +26,22 @@ func TestAssignedVariables(t *testing.T) {
 		"var a int; func f(s *server) { s.a = a; _ = a }":  "",
 		"var a int; func f(m map[int]int) { m[a] = a + 1}": "",
 	} {
-		p := parsePackages(map[string][]byte{"a.go": []byte("package p;" + code), "b.go": []byte("package p; var other []point")})["."]
-		if got := p.assigned(); got != want {
+		packages, _ := parsePackages(map[string][]byte{"a.go": []byte("package p;" + code), "b.go": []byte("package p; var other []point")})
+		if got := packages["."].assigned(); got != want {
 			t.Errorf("%s assigns to %q, want %q", code, got, want)
 		}
+	}
+}
+
+func TestCodeThatOnlyTheCompilerUnderstandsIsNotChecked(t *testing.T) {
+	packages, unread := parsePackages(map[string][]byte{"a.go": []byte("package p; var a = true ? 1 : 2")})
+	dir := t.TempDir() // has what a newer compiler would make of it
+	if err := writeFiles(dir, map[string][]byte{"go.mod": []byte("module p\n"), "a.go": []byte("package p; var a = 1")}); err != nil {
+		t.Fatal(err)
+	}
+	r, err := new(Grader).buildAndRun(t.Context(), dir, packages, unread)
+	if err != nil || r.Verdict != NotChecked || !strings.Contains(r.Reason, "cannot parse a.go:1") {
+		t.Errorf("got %+v and %v, want no grade", r, err)
 	}
 }
 

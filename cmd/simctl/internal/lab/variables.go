@@ -24,12 +24,13 @@ type codePackage struct {
 	variables []string // those at package level
 }
 
-// parsePackages groups code by folder. It leaves syntax errors to the compiler.
-func parsePackages(code map[string][]byte) map[string]*codePackage {
-	packages := map[string]*codePackage{}
+// parsePackages groups code by folder. It leaves out a file with a syntax error, and returns the last such error.
+func parsePackages(code map[string][]byte) (packages map[string]*codePackage, unread error) {
+	packages = map[string]*codePackage{}
 	for _, name := range slices.Sorted(maps.Keys(code)) {
 		file, err := parser.ParseFile(token.NewFileSet(), name, code[name], 0)
 		if err != nil {
+			unread = err
 			continue
 		}
 		folder := path.Dir(name)
@@ -38,7 +39,7 @@ func parsePackages(code map[string][]byte) map[string]*codePackage {
 		}
 		packages[folder].add(file)
 	}
-	return packages
+	return packages, unread
 }
 
 func (p *codePackage) add(file *ast.File) {

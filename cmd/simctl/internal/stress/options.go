@@ -16,7 +16,7 @@ type Options struct {
 	Tags, Skip            string
 	Count                 int      // 0: once
 	Shuffle               string   // "" or off, on for each seed's own order, or a number
-	Leaks                 string   // "": LeaksOn, or warnings in a lab
+	Leaks                 string   // "": LeaksOn, but a lab only gets notes
 	Tier                  string   // "": TierAuto
 	Env                   []string // NAME=VALUE
 	Args                  []string // for the test binary
@@ -25,6 +25,7 @@ type Options struct {
 	Unpaced               bool     // the clerks and RPCs of a lab run as fast as they can
 	RPC                   string   // the functions that send its RPCs; "": those of labrpc or net/rpc
 	State                 []string // NAME=FIELD, of the Raft of a lab
+	NamesSites            bool     // see Stalls.NamesByText
 }
 
 // Check says which option is wrong, or nil.

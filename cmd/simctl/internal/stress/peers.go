@@ -41,7 +41,7 @@ type mentions map[string][]string
 
 func (m mentions) addFile(name string) {
 	file, err := parser.ParseFile(token.NewFileSet(), name, nil, parser.SkipObjectResolution)
-	if err != nil { // the build reports it
+	if err != nil { // see Package.checkSyntax
 		return
 	}
 	ast.Inspect(file, func(n ast.Node) bool {
