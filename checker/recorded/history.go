@@ -32,9 +32,9 @@ type Options struct {
 	// NegativeBalances allows the accounts of a bank to be overdrawn.
 	NegativeBalances bool
 
-	// FailUnwritten makes it a violation of RWRegister to read a value that no transaction wrote. By
-	// default such a read is ignored, as in Elle.
-	FailUnwritten bool
+	// IgnoreUnwritten makes RWRegister skip a read of a value that no transaction wrote, as Elle does.
+	// By default such a read is a violation.
+	IgnoreUnwritten bool
 
 	// MaxOps lowers the limit of 5,000,000 operations, for a caller with little memory; 0 does not.
 	MaxOps int

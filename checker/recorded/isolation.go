@@ -46,7 +46,7 @@ func judgeStrictly(h *History, budget checker.Budget) ([]checker.Result, error) 
 }
 
 func (h *History) checkTxns(budget checker.Budget) (*txn.Report, error) {
-	return txn.Check(h.Ops, txn.Options{Budget: budget, IgnoreUnwritten: h.Model.Name == rwRegister && !h.opt.FailUnwritten})
+	return txn.Check(h.Ops, txn.Options{Budget: budget, IgnoreUnwritten: h.Model.Name == rwRegister && h.opt.IgnoreUnwritten})
 }
 
 // Isolation is a txn.Report whose verdicts follow the rules of Judge.

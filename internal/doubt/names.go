@@ -47,6 +47,8 @@ const (
 	Undecided         Name = "undecided-history"
 	OtherCause        Name = "known-cause-changed"
 	NoBaseline        Name = "no-baseline"
+	UnjudgedTest      Name = "unjudged-test"
+	SkippedCheck      Name = "skipped-check"
 
 	NoChecker     Name = "no-checker"
 	UnusedSetting Name = "unused-setting"
@@ -60,6 +62,7 @@ const (
 
 	Waste     Name = "needless-work"
 	Exception Name = "exception"
+	Unwritten Name = "unwritten-read"
 
 	Note Name = "note"
 )
@@ -88,6 +91,8 @@ var Kinds = []Kind{
 	{Undecided, Inconclusive, Certain, "a checker cannot decide a history that points to a bug"},
 	{OtherCause, Inconclusive, Certain, "seeds fail with a known cause, although the plan of that cause passes"},
 	{NoBaseline, Inconclusive, Certain, "the test has a probe, but its run without faults is incomplete"},
+	{UnjudgedTest, Inconclusive, Certain, "`simctl stress --run` names a test that skips itself or is unsupported"},
+	{SkippedCheck, Inconclusive, Certain, "`simctl stress` completes the check of `--leaks` or `--state` in no run of a test"},
 
 	{NoChecker, Mistake, Certain, "clients record operations, but nothing checks them"},
 	{UnusedSetting, Mistake, Certain, "a setting cannot take effect"},
@@ -101,6 +106,7 @@ var Kinds = []Kind{
 
 	{Waste, Bug, Certain, "a test kit sees work that a correct protocol rarely does, such as a log that grows while it is idle"},
 	{Exception, Bug, Certain, "a guest has an uncaught exception, a recovered panic, a crashed child process or a busy loop"},
+	{Unwritten, Bug, Certain, "in a file for `simctl check`, a transaction reads a value of a register that none has written"},
 
 	{Note, Scope, Certain, "a limit of distsim, or the result of an experiment that the test has not asked for"},
 }

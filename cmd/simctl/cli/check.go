@@ -17,7 +17,7 @@ import (
 	"distsim/checker/recorded"
 	"distsim/checker/txn"
 	"distsim/cmd/simctl/internal/files"
-	"distsim/internal/checking/witness"
+	"distsim/internal/doubt"
 )
 
 // checkFlags are what a user says about recorded histories.
@@ -32,6 +32,7 @@ type checkFlags struct {
 	level     string
 	html      string
 	json      bool
+	accepted  doubt.Accepted
 
 	given func(flag string) bool
 	page  *files.Out // of --html, or nil
@@ -57,7 +58,7 @@ increasing-ids, increasing-ids-per-client, time-based-ids:41-10-12. Join several
 The names are those of x-sim.check, and the files those that clients write to $SIM_HISTORY.
 
 Exit status: 0 all pass, 1 a history fails, 2 usage error or unreadable file,
-3 inconclusive (the budget ran out, or there was nothing to check).`,
+3 inconclusive (the budget ran out, or the checker could not have failed).`,
 		Example: `  simctl check history.edn
   simctl check --model register --initial 0 store/*/history.edn.gz
   simctl check --level snapshot-isolation --html cycle.html history.edn
@@ -96,10 +97,11 @@ func (f *checkFlags) add(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&f.nil, "nil", "value", "what a read of nil means: value (the key is absent) or unknown (no information)")
 	cmd.Flags().BoolVar(&f.refusals, "refusals-tell", false, "treat a failed compare-and-set as proof that the value differed")
 	cmd.Flags().BoolVar(&f.negative, "negative-balances", false, "allow the accounts of a bank to be overdrawn")
-	cmd.Flags().StringVar(&f.unwritten, "unwritten", "ignore", "what to do if an rw-register history reads a value that was never written: ignore (as Elle does) or fail")
+	cmd.Flags().StringVar(&f.unwritten, "unwritten", "fail", "what to do if an rw-register history reads a value that was never written: fail, or ignore (as Elle does), which is --accept unwritten-read")
 	cmd.Flags().StringVar(&f.level, "level", "linearizable", "the consistency level of a kv history, such as causal, or the isolation level of transactions, such as serializable; strongest finds the strongest that holds")
 	cmd.Flags().StringVar(&f.html, "html", "", "write an HTML report of the anomaly to `FILE`")
 	cmd.Flags().BoolVar(&f.json, "json", false, "print one JSON document")
+	acceptFlag(cmd, &f.accepted)
 }
 
 // bytesPerOp is the address space to allow for each operation of a history. About 500 bytes are in
@@ -124,11 +126,16 @@ func (f *checkFlags) options() (recorded.Options, error) {
 		return opt, fmt.Errorf("--nil %s: want value or unknown", f.nil)
 	case f.unwritten != "ignore" && f.unwritten != "fail":
 		return opt, fmt.Errorf("--unwritten %s: want ignore or fail", f.unwritten)
+	case f.given("unwritten") && f.unwritten == "fail" && f.accepted.Has(doubt.Unwritten):
+		return opt, fmt.Errorf("--unwritten fail contradicts --accept %s; omit one of them", doubt.Unwritten)
 	case !slices.Contains(levelsOf(recorded.KV), f.level) && !slices.Contains(levelsOf(recorded.ListAppend), f.level):
 		return opt, fmt.Errorf("--level %s: want %s for kv; %s for transactions; or %s", f.level,
 			strings.Join(texts(levels.All()), ", "), strings.Join(texts(txn.Levels()), ", "), strongest)
 	}
-	opt.NilIsUnknown, opt.FailUnwritten = f.nil == "unknown", f.unwritten == "fail"
+	if f.unwritten == "ignore" {
+		f.accepted = f.accepted.With(string(doubt.Unwritten))
+	}
+	opt.NilIsUnknown, opt.IgnoreUnwritten = f.nil == "unknown", f.accepted.Has(doubt.Unwritten)
 	opt.MaxOps = int(min(addressSpace()/bytesPerOp, math.MaxInt32))
 	return opt, nil
 }
@@ -221,9 +228,7 @@ func (a *app) checkFile(file string, opt recorded.Options, f *checkFlags) (check
 		return checked{}, in(file, err)
 	}
 	c.File = file
-	if c.verdict == checker.Holds && !hasWitness(h, f.level, &c) {
-		c.Warning = witness.CouldNotFail + "; a read must follow a write that succeeded"
-	}
+	c.judge(doubtsAbout(h, f.level, &c), f.accepted)
 	return c, nil
 }
 

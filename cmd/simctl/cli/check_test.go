@@ -16,7 +16,8 @@ const (
 
 func TestCheck(t *testing.T) {
 	in := fixtureIn(t, t.TempDir())
-	in.write("sound.edn", sound)
+	in.write("sound.edn", strings.Replace(lost, ":value 0", ":value 1", 1))
+	in.write("unread.edn", sound)
 	in.write("lost.edn", lost)
 	in.write("silent.edn", "{:process 0, :type :invoke, :f :put, :key 1, :value 1}")
 	in.write("ids.edn", strings.ReplaceAll(sound, ":write", ":generate"))
@@ -29,7 +30,10 @@ func TestCheck(t *testing.T) {
 		code int
 		want string
 	}{
-		{"sound.edn", 0, "sound.edn: PASS, the only operation on the register is legal (linearizable; 1 operation: 1 ok)\n"},
+		{"sound.edn", 0, "sound.edn: PASS, "},
+		{"unread.edn sound.edn", 3, "unread.edn: INCONCLUSIVE, no violation, but that proves nothing (linearizable; 1 operation: 1 ok)\n  Record a history"},
+		{"unread.edn lost.edn", 1, "lost.edn: FAIL"},
+		{"unread.edn --accept checker-cannot-fail", 0, "unread.edn: PASS, the only operation on the register is legal (linearizable; 1 operation: 1 ok)\n  accepted "},
 		{"lost.edn sound.edn --initial 0", 1, "lost.edn: FAIL, stale read: c1#1 read() returned 0"},
 		{"lost.edn --nil unknown --model cas-register --format EDN", 1, "phantom value"},
 		{"lost.edn --model kv", 2, "lost.edn:1:1: write has no key"},
@@ -48,7 +52,7 @@ func TestCheck(t *testing.T) {
 		{"ids.edn --nil unknown", 2, "--nil unknown does not apply"},
 		{"bank.edn --refusals-tell", 2, "--refusals-tell does not apply to the bank model"},
 		{"sound.edn --negative-balances", 2, "--negative-balances does not apply"},
-		{"bank.edn --negative-balances", 0, "PASS"},
+		{"bank.edn --negative-balances --accept checker-cannot-fail", 0, "PASS"},
 		{"missing.edn", 2, "cannot read missing.edn: " + syscall.ENOENT.Error()},
 		{"folder", 2, "folder is a directory"},
 		{"missing.edn folder sound.edn", 2, "sound.edn: PASS"},
@@ -88,7 +92,7 @@ func TestCheckLevels(t *testing.T) {
 		want string
 	}{
 		{"old.edn", 1, "FAIL, stale read"},
-		{"old.edn --level sequential", 0, "PASS, the 2 operations have a legal order that preserves each client's order"},
+		{"old.edn --level sequential --accept checker-cannot-fail", 0, "PASS, the 2 operations have a legal order that preserves each client's order"},
 		{"old.edn --level strongest", 0, "old.edn: PASS, strongest level: sequential; not linearizable: stale read: c1#1 get(1) returned nil"},
 		{"twice.edn --level strongest", 3, "twice.edn: INCONCLUSIVE, undecided"},
 		{"old.edn --level strict", 2, "--level strict: want read-your-writes,"},

@@ -13,6 +13,12 @@ const (
 {:process 0, :type :ok, :f :txn, :value [[:r :x []] [:append "y" 1]]}
 {:process 1, :type :ok, :f :txn, :value [[:r "y" []] [:append :x "1"]]}
 `
+	readsBoth = `{:process 2, :type :invoke, :f :txn, :value [[:r :x nil] [:r "y" nil]]}
+{:process 2, :type :ok, :f :txn, :value [[:r :x ["1"]] [:r "y" [1]]]}
+`
+	written = `{:process 1, :type :invoke, :value [[:w :x 1]]} {:process 1, :type :ok, :value [[:w :x 1]]}
+{:process 1, :type :invoke, :value [[:r :x nil]]} {:process 1, :type :ok, :value [[:r :x 1]]}
+`
 	unwritten = "{:process 0, :type :invoke, :value [[:r :x nil]]} {:process 0, :type :ok, :value [[:r :x 3]]}"
 
 	skewEdges = `  rw  c1#1 read "y" and missed the 1 that c0#1 appended
@@ -24,7 +30,8 @@ const (
 func TestCheckTransactions(t *testing.T) {
 	in := fixtureIn(t, t.TempDir())
 	in.write("skew.edn", writeSkew)
-	in.write("unwritten.edn", unwritten)
+	in.write("read.edn", writeSkew+readsBoth)
+	in.write("unwritten.edn", written+unwritten)
 	in.write("knossos.edn", strings.ReplaceAll(unwritten, ":r ", ":read "))
 	in.write("silent.edn", "{:process 0, :type :invoke, :value [[:append :x 1]]}")
 	in.write("set.edn", strings.ReplaceAll(sound, ":write", ":add"))
@@ -36,20 +43,26 @@ func TestCheckTransactions(t *testing.T) {
 		{"skew.edn", 1, "skew.edn: FAIL, G2-item: a cycle of 2 transactions (strict-serializable; 2 operations: all ok)\n" + skewEdges + skewRulesOut},
 		{"skew.edn --level linearizable", 1, "(strict-serializable;"},
 		{"skew.edn --level strong-serializable", 1, "(strict-serializable;"},
-		{"skew.edn --level snapshot-isolation", 0, "(snapshot-isolation; 2 operations: all ok)\n  anomalies that this level allows: G2-item\n" + skewRulesOut},
+		{"read.edn --level snapshot-isolation", 0, "(snapshot-isolation; 3 operations: all ok)\n  anomalies that this level allows: G2-item\n" + skewRulesOut},
+		{"skew.edn --level snapshot-isolation", 3, "pass --accept checker-cannot-fail"},
+		{"skew.edn --level snapshot-isolation --json", 3, `"complete": false`},
+		{"skew.edn --level snapshot-isolation --html none.html", 3, "INCONCLUSIVE"},
+		{"skew.edn --accept nothing", 2, `no doubt has the name "nothing"`},
 		{"skew.edn --level strongest", 0, "PASS, strongest level: strong-snapshot-isolation; not repeatable-read: G2-item: a cycle of 2 transactions (2 operations: all ok)\n" + skewEdges},
 		{"skew.edn --level causal", 2, "skew.edn: --level causal does not apply to the list-append model; want read-uncommitted,"},
 		{"skew.edn --unwritten fail", 2, "--unwritten does not apply to the list-append model"},
 		{"skew.edn --initial 0", 2, "--initial does not apply to the list-append model"},
-		{"unwritten.edn", 0, "ignored 1 read of a value that no transaction wrote (c0#1 read :x=3)"},
-		{"unwritten.edn --level strongest", 0, "ignored 1 read"},
-		{"unwritten.edn --json", 0, `"complete": false`},
+		{"unwritten.edn", 1, "pass --accept unwritten-read"},
+		{"unwritten.edn --accept unwritten-read", 0, "ignored 1 read of a value that no transaction wrote (c0#1 read :x=3)"},
+		{"unwritten.edn --unwritten ignore --level strongest", 0, "ignored 1 read"},
+		{"unwritten.edn --unwritten ignore --json", 0, `"complete": false`},
+		{"unwritten.edn --unwritten fail --accept unwritten-read", 2, "contradicts"},
 		{"unwritten.edn --unwritten fail", 1, "FAIL, garbage-read"},
-		{"unwritten.edn --unwritten fail --level strongest", 1, "FAIL, no consistency level holds; not read-uncommitted: garbage-read"},
+		{"unwritten.edn --level strongest", 1, "FAIL, no consistency level holds; not read-uncommitted: garbage-read"},
 		{"unwritten.edn --unwritten no", 2, "--unwritten no: want ignore or fail"},
-		{"knossos.edn", 0, "assuming that all registers start as 3"},
+		{"knossos.edn --accept checker-cannot-fail", 0, "assuming that all registers start as 3"},
 		{"knossos.edn --initial nil", 1, "FAIL"},
-		{"knossos.edn --level strict-serializable --initial 3", 0, "PASS"},
+		{"knossos.edn --level strict-serializable --initial 3 --accept checker-cannot-fail", 0, "PASS"},
 		{"knossos.edn --level strongest", 2, "does not apply to the multi-register model; want linearizable, strict-serializable"},
 		{"silent.edn", 3, "INCONCLUSIVE, no operation succeeded"},
 		{"silent.edn --level strongest --json", 3, `"complete": false`},

@@ -47,7 +47,7 @@ func readBack(t *testing.T, run *scenarios.Run) *recorded.History {
 	if err := recorded.Write(&file, wrote); err != nil {
 		t.Fatal(err)
 	}
-	h, err := recorded.Read(&file, recorded.Options{FailUnwritten: true})
+	h, err := recorded.Read(&file, recorded.Options{})
 	switch modelled := isOfMap(wrote) || jepsen.Spells(wrote); {
 	case !modelled && (err == nil || !strings.Contains(err.Error(), "there is no model for")):
 		t.Errorf("seed %d: error %v, want that there is no model", run.Report.Seed, err)

@@ -1,7 +1,6 @@
 package earned
 
 import (
-	"encoding/json"
 	"maps"
 	"os"
 	"path/filepath"
@@ -9,7 +8,6 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/internal/checking/witness"
 	"distsim/internal/testlevel"
 	"distsim/sim/simtest"
 )
@@ -29,28 +27,17 @@ func TestNoUselessFilePassesAModel(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			o, dir := all[name], t.TempDir()
-			args := []string{"check", "--json", "--model", name}
-			flaws := withoutExempt(name, o.fileFlaws())
-			for _, f := range flaws {
+			for _, f := range withoutExempt(name, o.fileFlaws()) {
 				text, err := fileOf(simtest.Try(o.config(f, nil), 1, o.build(f)).Result.Operations)
 				must(t, err)
 				must(t, os.WriteFile(filepath.Join(dir, string(f)), []byte(text), 0o644))
-				args = append(args, string(f))
-			}
-			out, _ := simctl(t, dir, nil, args...)
-			var files []struct{ File, Verdict, Detail, Warning string }
-			must(t, json.Unmarshal([]byte(out), &files))
-			if len(files) != len(flaws) {
-				t.Fatalf("want a verdict on each of %v:\n%s", flaws, out)
-			}
-			for _, c := range files {
-				t.Run(c.File, func(t *testing.T) {
-					clean := c.Verdict == "holds" && c.Warning == ""
-					told := c.Verdict == "unknown" || c.Verdict == "holds" && strings.HasPrefix(c.Warning, witness.CouldNotFail)
-					if isCorrect := flaw(c.File) == correct; isCorrect && !clean || !isCorrect && !told {
-						t.Errorf("the verdict does not fit the file: %+v", c)
-					}
-				})
+				want, word := 3, ": INCONCLUSIVE"
+				if f == correct {
+					want, word = 0, ": PASS"
+				}
+				if out, code := simctl(t, dir, nil, "check", "--model", name, string(f)); code != want || !strings.Contains(out, word) {
+					t.Errorf("%s: exit %d, want %d\n%s", f, code, want, out)
+				}
 			}
 		})
 	}

@@ -231,21 +231,30 @@ func TestFixedNeedsWhatTheTestCouldFind(t *testing.T) {
 	})
 }
 
-func TestCheckWarnsOfAFileWithoutAWitness(t *testing.T) {
+func TestCheckDoesNotPassAFileWithoutAWitness(t *testing.T) {
 	const (
 		write = "{:process 0, :type :invoke, :f :write, :value 1}\n{:process 0, :type :ok, :f :write, :value 1}\n"
 		read  = "{:process 1, :type :invoke, :f :read, :value nil}\n{:process 1, :type :%s, :f :read, :value %s}\n"
 	)
-	for text, warns := range map[string]bool{
-		write + fmt.Sprintf(read, "ok", "1"):     false,
-		write + fmt.Sprintf(read, "fail", "nil"): true,
-		fmt.Sprintf(read, "ok", "nil") + write:   true,
+	for text, want := range map[string]int{
+		write + fmt.Sprintf(read, "ok", "1"):     0,
+		write + fmt.Sprintf(read, "fail", "nil"): 3,
+		write + fmt.Sprintf(read, "info", "nil"): 3,
+		fmt.Sprintf(read, "ok", "nil") + write:   3,
 	} {
 		dir := t.TempDir()
 		must(t, os.WriteFile(filepath.Join(dir, "h.edn"), []byte(text), 0o644))
 		out, code := simctl(t, dir, nil, "check", "h.edn")
-		if code != 0 || !strings.Contains(out, "PASS") || strings.Contains(out, "warning: "+witness.CouldNotFail) != warns {
-			t.Errorf("exit %d, want a pass, and a warning: %t\n%s%s", code, warns, text, out)
+		if code != want || strings.Contains(out, witness.CouldNotFail) != (want != 0) {
+			t.Errorf("exit %d, want %d\n%s%s", code, want, text, out)
+		}
+		out, code = simctl(t, dir, nil, "check", "h.edn", "--json")
+		if code != want || strings.Contains(out, `"verdict": "holds"`) != (want == 0) {
+			t.Errorf("with --json: exit %d, want %d and a verdict that agrees\n%s%s", code, want, text, out)
+		}
+		out, code = simctl(t, dir, nil, "check", "h.edn", "--accept", "checker-cannot-fail")
+		if code != 0 || !strings.Contains(out, ": PASS") || strings.Contains(out, "accepted") != (want != 0) {
+			t.Errorf("with --accept: exit %d, want a pass that names what it has accepted\n%s%s", code, text, out)
 		}
 	}
 }
