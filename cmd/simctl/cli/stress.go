@@ -20,6 +20,7 @@ import (
 	"distsim/cmd/simctl/internal/files"
 	"distsim/cmd/simctl/internal/stress"
 	"distsim/cmd/simctl/internal/stress/gotest"
+	"distsim/internal/doubt"
 	"distsim/internal/text/shell"
 )
 
@@ -48,6 +49,7 @@ type stressFlags struct {
 	servers stress.ServerFlags
 
 	schedule string // that a replay should have
+	accepted doubt.Accepted
 
 	filter stress.Filter // of run
 	stalls stress.Stalls // of --stall and at
@@ -61,7 +63,7 @@ const stressHelp = `Build the existing tests of packages as guests, and run each
 in virtual time. The seed decides the order of goroutines, the choices of select, and where
 goroutines stall: at locks, channels, atomic operations and go statements, for at most --stall.
 The goroutines that a test leaves run on, and fail it if they panic, deadlock, race or leak.
-In a course lab, whose tests import labrpc, such a leak or deadlock is only a warning.
+In a course lab, whose tests import labrpc, such a leak or deadlock only gets a note.
 Each subtest has a result of its own; one that fails on every seed is then left out.
 
 The command line is that of go test: package patterns (default .), flags with one dash or two,
@@ -100,7 +102,8 @@ It needs linux/amd64 or linux/arm64, and the go command. The first build
 compiles the standard library, so it is slower than later ones.
 
 Exit status: 0 no test failed, 1 a test failed, 2 usage or build error, 3 a test is
-inconclusive, none passed, or --for ended before each test had a seed, 130 interrupted.`
+inconclusive, none passed, --for ended before each test had a seed, or something that
+--run, --leaks or --state names was not tested, 130 interrupted.`
 
 func (a *app) stress() *cobra.Command {
 	f := &stressFlags{seeds: seedRange{from: 1, to: 100}}
@@ -173,13 +176,14 @@ func (f *stressFlags) add(cmd *cobra.Command) {
 	flags.DurationVar(&f.stalls.Longest, "stall", defaultStall, "the longest delay of a goroutine; with 0s a stall only lets others run first")
 	flags.StringVar(&f.at, "stall-at", "", "stall at these `LINES` only, such as store.go:41,store.go:57, or none (default: a sample for each seed)")
 	flags.DurationVar(&f.late, "late", 0, "end each sleep up to this much late, as on a busy machine (default: --stall, on one seed in eight)")
-	flags.StringVar(&f.opt.Leaks, "leaks", stress.LeaksOn, "which leaked goroutines fail a test, as a `MODE`: on (not those that are always left idle), all, or off (nothing runs after the test); a course lab gets warnings without this flag")
+	flags.StringVar(&f.opt.Leaks, "leaks", stress.LeaksOn, "which leaked goroutines fail a test, as a `MODE`: on (not those that are always left idle), all, or off (nothing runs after the test); a course lab only gets notes without this flag")
 	flags.StringVar(&f.opt.Tier, "tier", stress.TierAuto, "the `TIER` of the tests: guest, native (explores fewer schedules), or auto (native for child processes and cgo)")
 	flags.StringVar(&f.stalls.Prints, "prints", "", "how prints affect the schedule, as a `MODE`: free (not at all), or stall (like other locks and writes) (default: free, and some seeds again with stall)")
 	flags.StringVar(&f.schedule, "schedule", "", "with --seed, say whether the order of goroutines still has this `HASH`")
 	flags.Var(&f.seed, "seed", "run one test once with this seed, and print all its output")
 	flags.BoolVar(&f.debug, "debug", false, "with --seed, run the test under Delve (dlv)")
 	flags.BoolVar(&f.json, "json", false, "print one JSON document; -json, with one dash, prints the events of go test")
+	acceptFlag(cmd, &f.accepted)
 }
 
 func (f *stressFlags) check(changed func(string) bool) (err error) {
@@ -239,7 +243,7 @@ func (f *stressFlags) check(changed func(string) bool) (err error) {
 	if err := f.checkTier(f.opt.Tier); err != nil {
 		return err
 	}
-	f.opt.Args = f.Args
+	f.opt.Args, f.opt.NamesSites = f.Args, f.stalls.NamesByText()
 	if err := f.opt.Check(); err != nil {
 		return err
 	}
@@ -252,11 +256,6 @@ func (f *stressFlags) title() string { return strings.Join(f.Patterns, " ") }
 func (a *app) stressPackages(ctx context.Context, f *stressFlags) error {
 	if f.notes = a.err; f.Events && !a.term.live {
 		f.notes = io.Discard // gotestsum counts each line on stderr as an error
-	}
-	for _, server := range f.opt.Servers {
-		if server.Warning != "" {
-			fmt.Fprintf(f.notes, "warning: %s\n", server.Warning)
-		}
 	}
 	all, err := stress.Find(ctx, "", f.Patterns, f.opt)
 	if err != nil {
@@ -311,7 +310,7 @@ func (a *app) stressSweep(ctx context.Context, all []*stress.Selection, f *stres
 	}
 	for i, rep := range reports {
 		a.completeStress(rep, all[i].Package, f)
-		f.warnOfTier(rep)
+		f.noteTier(rep)
 	}
 	return a.reportStress(reports, f)
 }
@@ -360,7 +359,7 @@ func (a *app) stressOnce(pkg *stress.Package, tests []stress.Test, f *stressFlag
 		return stress.NoSubtest(o.Test)
 	}
 	if o.Unused != "" && o.Kind == "" {
-		fmt.Fprintf(a.err, "warning: %s\n", printable(o.Unused))
+		fmt.Fprintf(a.err, "note: %s\n", printable(o.Unused))
 	}
 	return a.reportStressRun(pkg, o, f, time.Since(start))
 }

@@ -81,15 +81,19 @@ func TestSweepStressIsInconclusiveWithoutASupportedTest(t *testing.T) {
 		code    int
 		verdict string
 	}{
-		"Skips":                     {3, "INCONCLUSIVE, 1 of 1 test skipped"},
-		"TakesLong|Skips":           {3, "INCONCLUSIVE, 1 of 2 tests unsupported"},
-		"TakesLong|Skips|PassMain":  {0, "PASS (2 tests not judged), 1 of 3 tests passed"},
-		"HiddenWait|Skips|PassMain": {3, "INCONCLUSIVE, 1 of 3 tests passed, 1 inconclusive"},
+		"Skips":                    {3, "INCONCLUSIVE, 1 of 1 test skipped"},
+		"TakesLong|Skips":          {3, "INCONCLUSIVE, 1 of 2 tests unsupported"},
+		"TakesLong|Skips|PassMain": {3, "pass --accept unjudged-test"},
+		"TakesLong|Skips|PassMain --accept unjudged-test": {0, "PASS (2 tests not judged), 1 of 3 tests passed"},
+		"HiddenWait|Skips|PassMain":                       {3, "INCONCLUSIVE, 1 of 3 tests passed, 1 inconclusive"},
 	} {
-		r := in.run("stress", "./features", "--run", pattern, "--seeds", "1-2", "--timeout", "1m")
+		r := in.run(strings.Fields("stress ./features --seeds 1-2 --timeout 1m --run " + pattern)...)
 		if r.code != want.code || !strings.Contains(r.stdout, want.verdict) || !strings.Contains(r.stdout, "skipped: TestSkips") {
 			t.Errorf("%s: exit code %d, want %v and the skipped test\n%s%s", pattern, r.code, want, r.stdout, r.stderr)
 		}
+	}
+	if r := in.run("stress", "./features", "--run", "Skips", "--seed", "1"); r.code != 3 {
+		t.Errorf("one run that is skipped: exit code %d, want 3\n%s%s", r.code, r.stdout, r.stderr)
 	}
 }
 

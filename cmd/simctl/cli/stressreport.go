@@ -14,6 +14,7 @@ import (
 	"distsim/cmd/simctl/internal/stress"
 	"distsim/cmd/simctl/internal/stress/gotest"
 	"distsim/cmd/simctl/internal/stress/render"
+	"distsim/internal/doubt"
 	"distsim/internal/guests"
 	"distsim/internal/text/shell"
 )
@@ -24,8 +25,8 @@ func (a *app) completeStress(rep *stress.Report, pkg *stress.Package, f *stressF
 		rep.To = nil
 	}
 	for _, t := range rep.Tests {
-		for i := range t.Warnings {
-			t.Warnings[i].Replay = a.stressReplay(pkg, &t.Warnings[i].Example, f)
+		for i := range t.Tolerated {
+			t.Tolerated[i].Replay = a.stressReplay(pkg, &t.Tolerated[i].Example, f)
 		}
 		for _, part := range append(t.Parts(), t) {
 			for i := range part.Failures {
@@ -39,13 +40,15 @@ func (a *app) completeStress(rep *stress.Report, pkg *stress.Package, f *stressF
 type stressPackages struct {
 	Version  int              `json:"version"`
 	Packages []*stress.Report `json:"packages"`
+	Doubts   doubt.Verdict    `json:"doubts,omitzero"`
 }
 
 func (a *app) reportStress(reports []*stress.Report, f *stressFlags) error {
 	sum, v := stressVerdict(reports)
-	title, document := reports[0].Package, any(reports[0])
-	if len(reports) > 1 {
-		title, document = f.title(), stressPackages{stress.Version, reports}
+	doubts := a.judgeStress(reports, &v, f)
+	title, document := f.title(), any(stressPackages{stress.Version, reports, doubts})
+	if len(reports) == 1 {
+		title, document, reports[0].Doubts = reports[0].Package, reports[0], doubts
 	}
 	exported := cmp.Or(a.exportStress(reports, f), f.saveFirstPage(reports))
 	if f.Events {
@@ -56,12 +59,28 @@ func (a *app) reportStress(reports []*stress.Report, f *stressFlags) error {
 		v.hint = fmt.Sprintf("a course lab gets seeds 1-%d; for more, add --seeds 1-100 or --for 10m", stress.LabSeeds)
 	}
 	return cmp.Or(exported, a.conclude(title, v, f.json, document, func() {
+		a.showDoubts(doubts)
 		for _, rep := range reports {
 			render.Package(a.out, rep, len(reports) > 1, f.verbose)
 		}
 		a.out.flush() // before the line on stderr; execute reports an error
 		fmt.Fprintln(a.err, render.AllRuns(&sum, time.Duration(sum.WallNS)))
 	}))
+}
+
+// judgeStress judges the doubts about a pass, and corrects its verdict. Any other verdict has none.
+func (a *app) judgeStress(reports []*stress.Report, v *verdict, f *stressFlags) doubt.Verdict {
+	if v.exit != exitOK {
+		return doubt.Verdict{}
+	}
+	doubts := doubt.Judge(stress.Doubts(reports, f.run), f.accepted, nil)
+	v.exit = doubts.Class().Exit()
+	if f.Events { // they have no place for a verdict on all packages
+		for _, line := range doubts.Explain(1, doubt.InFlags) {
+			fmt.Fprintln(a.err, printable(line))
+		}
+	}
+	return doubts
 }
 
 // exportStress writes what -json and --junit ask for.
@@ -195,8 +214,9 @@ type stressRun struct {
 
 	SameSchedule *bool `json:"same_schedule,omitempty"` // as --schedule; nil if either is unknown
 
-	Warnings []stress.Warning   `json:"warnings,omitempty"`
-	Further  stress.FurtherRuns `json:"further_runs"`
+	Tolerated []stress.Tolerated `json:"tolerated,omitempty"`
+	Further   stress.FurtherRuns `json:"further_runs"`
+	Doubts    doubt.Verdict      `json:"doubts,omitzero"`
 }
 
 func (a *app) reportStressRun(pkg *stress.Package, o *stress.Outcome, f *stressFlags, took time.Duration) error {
@@ -209,7 +229,7 @@ func (a *app) reportStressRun(pkg *stress.Package, o *stress.Outcome, f *stressF
 	if o.Kind != "" {
 		v.exit, r.Result, v.reason = exitUnexpected, stress.Fail, o.Kind+": "+o.Summary
 	} else if o.Skipped {
-		r.Result, v.reason = stress.Skip, "the test was skipped"
+		v.exit, r.Result, v.reason = exitInconclusive, stress.Skip, "the test was skipped"
 	}
 	if f.schedule != "" && o.Schedule != "" {
 		r.SameSchedule = new(o.Schedule == f.schedule)
@@ -222,17 +242,18 @@ func (a *app) reportStressRun(pkg *stress.Package, o *stress.Outcome, f *stressF
 	}
 	rep := pkg.ReportOf(o, f.stalls)
 	a.completeStress(rep, pkg, f)
-	r.Further = rep.Further
+	r.Further, r.Doubts = rep.Further, a.judgeStress([]*stress.Report{rep}, &v, f)
 	for _, t := range rep.Tests {
-		r.Warnings = append(r.Warnings, t.Warnings...)
+		r.Tolerated = append(r.Tolerated, t.Tolerated...)
 	}
 	if err := a.exportStress([]*stress.Report{rep}, f); err != nil || f.Events {
 		return cmp.Or(err, status(v.exit))
 	}
 	return a.conclude(fmt.Sprintf("%s, seed %d", o.Name(), r.Seed), v, f.json, r, func() {
+		a.showDoubts(r.Doubts)
 		render.Run(a.out, &r.Example, r.Notes)
 		render.Schedule(a.out, o.Schedule, f.schedule)
-		render.Warnings(a.out, rep.Tests...)
+		render.Tolerated(a.out, rep.Tests...)
 		a.out.flush() // before the line on stderr
 		fmt.Fprintln(a.err, render.AllRuns(rep, took))
 	})

@@ -31,11 +31,11 @@ func (f *stressFlags) checkTier(tier string) error {
 	return nil
 }
 
-// warnOfTier says which flags have not applied to all tests of a package.
-func (f *stressFlags) warnOfTier(rep *stress.Report) {
+// noteTier says which flags have not applied to all tests of a package.
+func (f *stressFlags) noteTier(rep *stress.Report) {
 	native := func(t stress.TestReport) bool { return t.Tier == stress.TierNative }
 	if given := f.guestFlags(); given != "" && slices.ContainsFunc(rep.Tests, native) {
-		fmt.Fprintf(f.notes, "warning: %s had no effect on the tests of %s that ran as native programs\n", given, printable(rep.Package))
+		fmt.Fprintf(f.notes, "note: %s had no effect on the tests of %s that ran as native programs\n", given, printable(rep.Package))
 	}
 }
 

@@ -29,7 +29,7 @@ func TestSweepStressReplaysChildProcesses(t *testing.T) {
 	}
 	err = json.Unmarshal([]byte(r.stdout), &report)
 	if err != nil || r.code != 1 || !strings.Contains(r.stderr, "--leaks had no effect") {
-		t.Fatalf("exit code %d, %v; want 1 and a warning\n%s%s", r.code, err, r.stdout, r.stderr)
+		t.Fatalf("exit code %d, %v; want 1 and a note\n%s%s", r.code, err, r.stdout, r.stderr)
 	}
 	test := report.Tests[0]
 	f := test.Failures[0]

@@ -14,8 +14,8 @@ import (
 )
 
 // Debug runs a test under Delve, which gets the terminal and stops at the start of the test. A debugger needs
-// another build; Debug warns beforehand if that one takes another course.
-func (p *Package) Debug(a Attempt, warnings io.Writer) (*Outcome, error) {
+// another build; Debug says beforehand if that one takes another course.
+func (p *Package) Debug(a Attempt, notes io.Writer) (*Outcome, error) {
 	if err := delve.Installed(); err != nil {
 		return nil, err
 	}
@@ -28,7 +28,7 @@ func (p *Package) Debug(a Attempt, warnings io.Writer) (*Outcome, error) {
 		return nil, err
 	}
 	if !same {
-		fmt.Fprintln(warnings, "warning: the build for the debugger gives another run (the trace hash differs); the test may depend on memory addresses")
+		fmt.Fprintln(notes, "note: the build for the debugger gives another run (the trace hash differs); the test may depend on memory addresses")
 	}
 	var session <-chan error
 	process := p.processOf(a)

@@ -67,9 +67,9 @@ func TestSweepIdleCheckRunsNoSeedTwice(t *testing.T) {
 	}
 }
 
-func TestSweepLabWarnsOnlyOfWhatGoTestAccepts(t *testing.T) {
+func TestSweepLabToleratesOnlyWhatGoTestAccepts(t *testing.T) {
 	p := openWithDefaults(t, "after")
-	for _, c := range []struct{ test, labrpc, failure, warning string }{
+	for _, c := range []struct{ test, labrpc, failure, tolerated string }{
 		{"TestLeakOfASender", "", "leak", ""},
 		{"TestLeakOfASender", "course/labrpc", "", "leak"},
 		{"TestLateCycle", "", "deadlock", ""},
@@ -78,12 +78,12 @@ func TestSweepLabWarnsOnlyOfWhatGoTestAccepts(t *testing.T) {
 	} {
 		p.labrpc = c.labrpc
 		o := must(p.Run(Attempt{Test: Test{Name: c.test}, Seed: 1}))(t)
-		warning := ""
-		for _, w := range o.warnings {
-			warning += w.Kind
+		tolerated := ""
+		for _, w := range o.tolerated {
+			tolerated += w.Kind
 		}
-		if o.Kind != c.failure || warning != c.warning || o.Stack == "" {
-			t.Errorf("got the failure %q, the warning %q and the stacks %q, want %+v", o.Kind, warning, o.Stack, c)
+		if o.Kind != c.failure || tolerated != c.tolerated || o.Stack == "" {
+			t.Errorf("got the failure %q, the tolerated problem %q and the stacks %q, want %+v", o.Kind, tolerated, o.Stack, c)
 		}
 	}
 }

@@ -14,6 +14,7 @@
 //	together.go      several tests in one process
 //	subtests.go      the result of each subtest of a run
 //	package.go       builds a package, and lists its tests
+//	syntax.go        refuses source code that simctl cannot parse
 //	modules.go       finds the files that its tests see
 //	tier.go          chooses between a Go guest and a native program
 //	cgo.go           whether the tests require cgo
@@ -28,7 +29,7 @@
 //	state.go         the fields of a lab's Raft that the invariants read
 //	prints.go        whether prints are scheduling points
 //	lab.go           the defaults of a course lab
-//	warnings.go      its leaks
+//	tolerated.go     its leaks
 //	timeouts.go      the limits on a test that never ends
 //	reuse.go         shares the run of a seed between purposes
 //	counts.go        counts the runs by purpose
@@ -44,6 +45,7 @@
 //	started.go       limits go test to what the simulator has run
 //	shrink.go        the fewest stalls that still cause a failure
 //	report.go        the results
+//	doubts.go        what the flags have named, and was not tested
 //	debug.go         one run under Delve
 //
 // docs/stress.md has the rules and limits that users see.

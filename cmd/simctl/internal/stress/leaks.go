@@ -102,18 +102,19 @@ func libraryLine(stack string) string {
 	return path.Base(lines[max(0, slices.IndexFunc(lines, outside))])
 }
 
-// judgeLeaks fails a run that has passed, or adds notes or warnings to it.
+// judgeLeaks fails a run that has passed, or adds notes or tolerated problems to it.
 func (p *Package) judgeLeaks(o *Outcome) error {
 	if o.after.Busy {
 		o.work += hangWork / 5
-		o.Notes = append(o.Notes, "a goroutine keeps computing after the test, so leaks were not checked; --leaks=off saves the wait for it")
+		o.leaksUnchecked = "a goroutine keeps computing after the test"
+		o.Notes = append(o.Notes, o.leaksUnchecked+", so leaks were not checked; --leaks=off saves the wait for it")
 	}
 	var leaks []wait
 	for _, w := range p.waits(o) {
 		if !w.leaked && !(p.Leaks == LeaksAll && o.after.Stuck) {
 			continue
 		}
-		if w.idle && p.Leaks != LeaksAll && !p.onlyWarns() {
+		if w.idle && p.Leaks != LeaksAll && !p.toleratesLeaks() {
 			note := "a goroutine is always left idle " + w.what
 			if slices.Contains(o.knownNotes, note) {
 				continue
@@ -129,8 +130,8 @@ func (p *Package) judgeLeaks(o *Outcome) error {
 		}
 		leaks = append(leaks, w)
 	}
-	if p.onlyWarns() {
-		o.warnOfLeaks(slices.DeleteFunc(leaks, p.ofCourse))
+	if p.toleratesLeaks() {
+		o.tolerateLeaks(slices.DeleteFunc(leaks, p.ofCourse))
 	} else if leaks != nil {
 		o.describeLeaks(leaks)
 	}

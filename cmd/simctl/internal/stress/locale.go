@@ -40,24 +40,23 @@ func localeSetups(name string) ([]suite.Postgres, error) {
 	return []suite.Postgres{icu, libc}, nil
 }
 
-// chooseLocale returns the options of initdb for the value of --locale. try prepares a disk. Without a value, an
-// installation that lacks the default locale gets C, and a warning.
-func chooseLocale(name string, try func(suite.Postgres) error) (options, warning string, err error) {
+// chooseLocale returns the options of initdb for the value of --locale. try prepares a disk.
+func chooseLocale(name string, try func(suite.Postgres) error) (options string, err error) {
 	setups, err := localeSetups(cmp.Or(name, DefaultLocale))
 	if err != nil {
-		return "", "", err
+		return "", err
 	}
 	for _, setup := range setups {
 		if try(setup) == nil {
-			return setup.Locale, "", nil
+			return setup.Locale, nil
 		}
 	}
 	if err := try(suite.Postgres{Locale: cLocale}); err != nil { // the locale is not the cause
-		return "", "", fmt.Errorf("--with postgres: %w", err)
+		return "", fmt.Errorf("--with postgres: %w", err)
 	}
 	const remedy = "PostgreSQL 15 or later with ICU has most locales, and any other only those of 'locale -a'"
 	if name != "" {
-		return "", "", fmt.Errorf("--locale %s: the installed PostgreSQL lacks it; check its spelling, as in sv-SE. %s", name, remedy)
+		return "", fmt.Errorf("--locale %s: the installed PostgreSQL lacks it; check its spelling, as in sv-SE. %s", name, remedy)
 	}
-	return cLocale, fmt.Sprintf("the databases have the locale C, as %s is missing. %s", DefaultLocale, remedy), nil
+	return "", fmt.Errorf("--with postgres: add --locale C, or install the default locale %s, which sorts text differently. %s", DefaultLocale, remedy)
 }

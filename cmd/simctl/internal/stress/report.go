@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"distsim/cmd/simctl/internal/stress/cluster"
+	"distsim/internal/doubt"
 )
 
 // Version is that of the JSON form of a Report.
@@ -35,6 +36,8 @@ type Report struct {
 	Interrupted bool         `json:"interrupted"`
 	WallNS      int64        `json:"wall_ns"`
 	Error       string       `json:"error,omitempty"` // why the package cannot run
+
+	Doubts doubt.Verdict `json:"doubts,omitzero"` // which the caller fills in, if this is the only package
 }
 
 // A TestReport is about the seeds of one test, which are the first Runs of the range.
@@ -49,8 +52,8 @@ type TestReport struct {
 	Unset    []string  `json:"unset_env,omitempty"` // the variables that a skipped test has read and not got
 	Notes    []string  `json:"notes,omitempty"`     // what is no failure, such as idle goroutines or a check that was off
 
-	OnlyLeaks bool      `json:"only_leaks,omitempty"` // it fails only for goroutines that it leaves after passing
-	Warnings  []Warning `json:"warnings,omitempty"`
+	OnlyLeaks bool        `json:"only_leaks,omitempty"` // it fails only for goroutines that it leaves after passing
+	Tolerated []Tolerated `json:"tolerated,omitempty"`
 
 	// The fields above cover the subtests too. Here each has a report of its own, with its full name.
 	Subtests []TestReport `json:"subtests,omitempty"`
@@ -58,6 +61,8 @@ type TestReport struct {
 
 	Output []string      `json:"-"` // of the first seed
 	Took   time.Duration `json:"-"` // by all seeds
+
+	skippedChecks doubt.List // see tally.alwaysSkipped
 }
 
 // A Failure is the seeds that fail in the same way.
@@ -159,7 +164,7 @@ func (p *Package) ReportOf(o *Outcome, s Stalls) *Report {
 
 func (t *tally) reports(s Stalls) []TestReport {
 	test := t.report(s)
-	test.Warnings = t.reportWarnings(s)
+	test.Tolerated, test.skippedChecks = t.reportTolerated(s), t.alwaysSkipped()
 	if t.members != "" {
 		return t.split(test, s)
 	}
@@ -223,9 +228,9 @@ func (r *TestReport) Parts() []TestReport {
 }
 
 func (t *tally) result() (result, reason string) {
-	switch doubt := t.computingDoubt(); {
-	case doubt != "":
-		return Inconclusive, doubt
+	switch why := t.computingDoubt(); {
+	case why != "":
+		return Inconclusive, why
 	case t.settled != "":
 		return t.verdict, t.settled
 	case t.failed > 0:

@@ -17,8 +17,6 @@ import (
 
 // A Server is one of which each run gets a fresh copy.
 type Server struct {
-	Warning string // how it differs from what the flags ask for, or ""
-
 	endpoints []endpoint // of one kind; the first gives the variables
 	node      func() sim.Node
 }
@@ -26,7 +24,7 @@ type Server struct {
 // ServerFlags are the values of --with, --schema and --locale.
 type ServerFlags struct {
 	With, Schema []string
-	Locale       string // "": DefaultLocale, if PostgreSQL has it
+	Locale       string // "": DefaultLocale
 }
 
 // PrepareServers returns the servers that some flags ask for. The disks that it prepares are cached.
@@ -69,7 +67,7 @@ func preparePostgres(endpoints []endpoint, flags ServerFlags) (Server, error) {
 	if err != nil {
 		return Server{}, err
 	}
-	locale, warning, err := chooseLocale(flags.Locale, tryPostgres)
+	locale, err := chooseLocale(flags.Locale, tryPostgres)
 	if err != nil {
 		return Server{}, err
 	}
@@ -80,7 +78,7 @@ func preparePostgres(endpoints []endpoint, flags ServerFlags) (Server, error) {
 	if err != nil {
 		return Server{}, script.explain(err)
 	}
-	return Server{Warning: warning, endpoints: endpoints, node: node}, nil
+	return Server{endpoints: endpoints, node: node}, nil
 }
 
 // tryPostgres says why a disk cannot be prepared, or returns nil.

@@ -32,21 +32,22 @@ func TestSweepPostgresHasALocale(t *testing.T) {
 
 func TestLocaleDependsOnTheInstallation(t *testing.T) {
 	for _, c := range []struct{ name, accepted, want string }{
-		{"", "locale", `--icu-locale=en-US\|\|$`},
-		{"sv_SE.utf8", "locale", `--icu-locale=sv-SE\|\|$`},
-		{"", "--locale=en_US.UTF-8", `^--locale=en_US.UTF-8\|\|$`},
-		{"", "--no-locale", `^--no-locale\|the databases have the locale C`},
+		{"", "locale", `--icu-locale=en-US\|$`},
+		{"sv_SE.utf8", "locale", `--icu-locale=sv-SE\|$`},
+		{"", "--locale=en_US.UTF-8", `^--locale=en_US.UTF-8\|$`},
+		{"", "--no-locale", `^\|--with postgres: add --locale C`},
+		{"C", "--no-locale", `^--no-locale\|$`},
 		{"sv-SE", "--no-locale", `\|--locale sv-SE: the installed PostgreSQL lacks it`},
 		{"", "nothing", `\|--with postgres: refused$`},
 		{"en; ls", "locale", `want a name such as`},
 	} {
-		options, warning, err := chooseLocale(c.name, func(setup suite.Postgres) error {
+		options, err := chooseLocale(c.name, func(setup suite.Postgres) error {
 			if !strings.Contains(setup.Locale, c.accepted) {
 				return errors.New("refused")
 			}
 			return nil
 		})
-		got := options + "|" + warning + "|"
+		got := options + "|"
 		if err != nil {
 			got += err.Error()
 		}

@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	"distsim/internal/doubt"
 	"distsim/internal/hunt"
 
 	"golang.org/x/sync/errgroup"
@@ -49,18 +50,21 @@ const maxFailedWork = 3 * hangWork
 // A tally is what the runs of a test have shown about the test itself, or about one of its subtests.
 type tally struct {
 	Test
-	pkg      *Selection
-	took     time.Duration
-	output   []string  // of the first seed
-	notes    []string  // of all seeds, sorted
-	warnings []Warning // sorted by key
-	ends     map[memberResult]uint64
+	pkg       *Selection
+	took      time.Duration
+	output    []string    // of the first seed
+	notes     []string    // of all seeds, sorted
+	tolerated []Tolerated // sorted by key
+	ends      map[memberResult]uint64
 
 	runs, failed, skipped, unmatched uint64
 	timeouts                         uint64
 	failedWork                       uint64            // of the slow runs that have failed
 	groups                           map[string]*group // by Outcome.key
 	atPrints                         []printFailure    // of the lowest seeds
+
+	passed        int        // the runs in which nothing has failed, and the test was not skipped
+	skippedChecks doubt.List // of those
 
 	settled string // why it gets no more seeds; if it fails on each, what is known about the cause
 	verdict string // then its result: Fail, Unsupported or Inconclusive
@@ -330,7 +334,8 @@ func (t *tally) add(o *Outcome) {
 	if o.Kind != "" {
 		t.anyFailed++
 	}
-	t.addWarnings(o)
+	t.addTolerated(o)
+	t.addSkippedChecks(o)
 	for _, part := range o.judgements() {
 		if x := t.tallyOf(part); x != nil {
 			x.addPart(part)

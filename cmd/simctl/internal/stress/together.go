@@ -148,7 +148,7 @@ func (t *tally) split(whole TestReport, s Stalls) (all []TestReport) {
 		case t.settled != "" && t.verdict != Fail:
 			r.Result, r.Reason = NotRun, "it shares its process with a test that cannot run; leave that out with -skip"
 		case passed > 0:
-			r.Result, r.Notes = Pass, notes
+			r.Result, r.Notes, r.skippedChecks = Pass, notes, whole.skippedChecks
 		case r.Runs > 0 || whole.Result == Pass:
 			r.Result = Skip
 		default:
@@ -163,6 +163,6 @@ func (t *tally) split(whole TestReport, s Stalls) (all []TestReport) {
 		all = append(all, r)
 	}
 	all[len(all)-1].Output = whole.Output
-	all[len(all)-1].Warnings = whole.Warnings
+	all[len(all)-1].Tolerated = whole.Tolerated
 	return all
 }

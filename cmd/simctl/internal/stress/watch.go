@@ -130,7 +130,7 @@ func (p *Package) takeServers(o *Outcome, r *cluster.Run, detailed bool) {
 		o.servers = r
 	}
 	o.unchecked = cmp.Or(p.watch.unchecked, r.Unchecked)
-	if r.NamedUnchecked != "" {
+	if o.stateUnchecked = r.NamedUnchecked; r.NamedUnchecked != "" {
 		o.Notes = append(o.Notes, "the check of --state ends early: "+r.NamedUnchecked)
 	}
 	o.silent = r.HadSilentLeader()

@@ -85,15 +85,15 @@ func TestReportOfALab(t *testing.T) {
 	}
 }
 
-func TestWarningsOfALab(t *testing.T) {
+func TestToleratedProblemsOfALab(t *testing.T) {
 	p := openLab(t, "./raft", Options{})
 	for test, want := range map[string]string{"TestNoHeartbeats": SilenceKind, "TestLeak": "leak", "TestCorrect": ""} {
 		o, got := must(p.Run(usual.Attempt(Test{Name: test}, 1)))(t), ""
-		for _, w := range o.warnings {
+		for _, w := range o.tolerated {
 			got += w.Kind
 		}
 		if got != want || o.Kind != "" {
-			t.Errorf("%s: got the warnings %q and the failure %q, want only the warning %q", test, got, o.Summary, want)
+			t.Errorf("%s: got the problems %q and the failure %q, want only the problem %q", test, got, o.Summary, want)
 		}
 	}
 	wantServers(t, p, "TestNoHeartbeats", `the leader of term \d, sent nothing for 0\.[3-6]`, `RequestVote{`)

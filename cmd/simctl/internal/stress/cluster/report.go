@@ -14,7 +14,7 @@ type Report struct {
 	Servers   []Server      `json:"servers"`
 	Partition string        `json:"partition,omitempty"`
 	Leaders   []Leader      `json:"leaders"`
-	Warnings  []string      `json:"warnings,omitempty"`
+	Notes     []string      `json:"notes,omitempty"`
 	History   []Row         `json:"history"` // the last elections, partitions, crashes and restarts, and fields that went back
 	Calls     []Row         `json:"calls"`   // the last ones, and the changes of fields between them
 }
@@ -63,9 +63,9 @@ func (r *Run) Report() *Report {
 		rep.Servers = append(rep.Servers, Server{s.name, s.down, s.describe(s.state, changing)})
 	}
 	for _, l := range rep.Leaders {
-		rep.Warnings = append(rep.Warnings, r.silence(l)...)
+		rep.Notes = append(rep.Notes, r.silence(l)...)
 	}
-	rep.Warnings = append(rep.Warnings, r.stuckHandlers()...)
+	rep.Notes = append(rep.Notes, r.stuckHandlers()...)
 	return rep
 }
 
@@ -98,7 +98,7 @@ func (r *Run) leaders() []Leader {
 }
 
 // silence tells of a leader's longest time without any call, or else of the peers that it has stopped calling.
-func (r *Run) silence(l Leader) (warnings []string) {
+func (r *Run) silence(l Leader) (notes []string) {
 	end := cmp.Or(l.Until, r.now.at)
 	last, since, longest := l.From, l.From, time.Duration(0)
 	passTo := func(at time.Duration) {
@@ -129,22 +129,22 @@ func (r *Run) silence(l Leader) (warnings []string) {
 	}
 	for _, peer := range l.server.group.running() {
 		if at := max(called[peer.name], l.From); peer != l.server && l.server.reaches(peer) && end-at >= longSilence {
-			warnings = append(warnings, fmt.Sprintf("%s has sent nothing to %s since %s", who, peer.name, seconds(at)))
+			notes = append(notes, fmt.Sprintf("%s has sent nothing to %s since %s", who, peer.name, seconds(at)))
 		}
 	}
-	return warnings
+	return notes
 }
 
 // stuckHandlers names the oldest of each server.
-func (r *Run) stuckHandlers() (warnings []string) {
+func (r *Run) stuckHandlers() (notes []string) {
 	told := map[*server]bool{}
 	for _, h := range r.handlers {
 		if h.ended.seq == 0 && r.now.at-h.began.at >= longSilence && !h.server.down && !told[h.server] {
 			told[h.server] = true
-			warnings = append(warnings, fmt.Sprintf("%s has not returned from %s since %s", h.server.name, h.method, seconds(h.began.at)))
+			notes = append(notes, fmt.Sprintf("%s has not returned from %s since %s", h.server.name, h.method, seconds(h.began.at)))
 		}
 	}
-	return warnings
+	return notes
 }
 
 // callRows has a call where its handler begins, or else where it is sent. It folds the calls on a link that repeat

@@ -29,7 +29,7 @@ func (r *Run) noteSilence(s *server, length time.Duration) {
 	}
 }
 
-// HadSilentLeader needs no details of the run. With them, the warnings of the report name that leader.
+// HadSilentLeader needs no details of the run. With them, the notes of the report name that leader.
 func (r *Run) HadSilentLeader() bool { return len(r.silences) > 0 }
 
 func (x silence) String() string {

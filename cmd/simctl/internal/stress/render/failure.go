@@ -76,7 +76,7 @@ func showFailure(out io.Writer, t *stress.TestReport, f *stress.Failure) {
 	showIndented(out, "server errors", e.ServerErrors, shownOutput)
 	showSteps(out, e, false)
 	if f.Diverges {
-		fmt.Fprintf(out, "  warning: a second run had another trace hash, so the replay may differ; the test may depend on memory addresses\n")
+		fmt.Fprintf(out, "  note: a second run had another trace hash, so the replay may differ; the test may depend on memory addresses\n")
 	}
 	if e.Tier == stress.TierNative {
 		fmt.Fprintf(out, "  replay: %s\n", e.Replay)

@@ -33,7 +33,7 @@ func Package(out io.Writer, rep *stress.Report, titled, verbose bool) {
 	}
 	showSkipped(out, rep)
 	showIdle(out, rep)
-	Warnings(out, rep.Tests...)
+	Tolerated(out, rep.Tests...)
 }
 
 // splitLeaks sets the tests apart that fail only for leaks.
@@ -70,8 +70,8 @@ func Counts(rep *stress.Report) string {
 			parts = append(parts, fmt.Sprintf("%d %s", n, c[1]))
 		}
 	}
-	if n := len(warningsOf(rep.Tests)); n > 0 {
-		parts = append(parts, amount(n, "warning"))
+	if n := len(toleratedIn(rep.Tests)); n > 0 {
+		parts = append(parts, amount(n, "tolerated problem"))
 	}
 	return fmt.Sprintf("%s (%s)", cmp.Or(strings.Join(parts, ", "), "no test ran"), amount(rep.Runs, "run"))
 }

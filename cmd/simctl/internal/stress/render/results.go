@@ -50,7 +50,7 @@ func testResult(t *stress.TestReport, verbose bool) gotest.Result {
 		}
 	}
 	showIndented(out, "notes", t.Notes, len(t.Notes))
-	Warnings(out, *t)
+	Tolerated(out, *t)
 	r := gotest.Result{Name: t.Name, Action: gotest.Skip, Message: cmp.Or(t.Reason, t.Result), Output: strings.TrimPrefix(text.String(), "\n"), Elapsed: t.Took}
 	switch t.Result {
 	case stress.Pass:

@@ -34,7 +34,7 @@ func showSteps(out io.Writer, e *stress.Example, whole bool) {
 	last("history", rowLines(c.History), shownHistory)
 	last("last calls and changes", rowLines(c.Calls), shownCalls)
 	showIndented(out, "servers at "+seconds(c.At), servers, len(servers))
-	last("warnings", c.Warnings, shownLeaders)
+	last("notes", c.Notes, shownLeaders)
 }
 
 func serverLines(c *cluster.Report) (lines []string) {

@@ -9,32 +9,32 @@ import (
 	"distsim/sim/input/escape"
 )
 
-// A warning is that of the first test that has it.
-type warning struct {
-	stress.Warning
+// A problem is that of the first test that has it.
+type problem struct {
+	stress.Tolerated
 	test   *stress.TestReport
 	others int
 }
 
-// warningsOf lists each warning once.
-func warningsOf(tests []stress.TestReport) (all []*warning) {
-	bySummary := map[string]*warning{}
+// toleratedIn lists each problem once.
+func toleratedIn(tests []stress.TestReport) (all []*problem) {
+	bySummary := map[string]*problem{}
 	for _, t := range tests {
-		for _, w := range t.Warnings {
+		for _, w := range t.Tolerated {
 			if first := bySummary[w.Summary]; first != nil {
 				first.others++
 				continue
 			}
-			bySummary[w.Summary] = &warning{Warning: w, test: &t}
+			bySummary[w.Summary] = &problem{Tolerated: w, test: &t}
 			all = append(all, bySummary[w.Summary])
 		}
 	}
 	return all
 }
 
-// Warnings prints those of some tests.
-func Warnings(out io.Writer, tests ...stress.TestReport) {
-	all := warningsOf(tests)
+// Tolerated prints the tolerated problems of some tests.
+func Tolerated(out io.Writer, tests ...stress.TestReport) {
+	all := toleratedIn(tests)
 	if all == nil {
 		return
 	}
@@ -44,9 +44,9 @@ func Warnings(out io.Writer, tests ...stress.TestReport) {
 		if w.others > 0 {
 			where += ", and in " + amount(w.others, "more test")
 		}
-		fmt.Fprintf(out, "warning: %s\n  %s\n  replay: %s\n", escape.Line(w.Summary), where, w.Replay)
+		fmt.Fprintf(out, "note: %s\n  %s\n  replay: %s\n", escape.Line(w.Summary), where, w.Replay)
 	}
-	if slices.ContainsFunc(all, func(w *warning) bool { return w.Kind != stress.SilenceKind }) {
+	if slices.ContainsFunc(all, func(w *problem) bool { return w.Kind != stress.SilenceKind }) {
 		fmt.Fprintln(out, "The course's tests accept goroutines that stay blocked. --leaks all makes them failures, and --leaks off skips the check.")
 	}
 }

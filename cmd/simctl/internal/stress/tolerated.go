@@ -8,9 +8,9 @@ import (
 	"distsim/internal/lazyregexp"
 )
 
-// A Warning is a goroutine that stays blocked after a test of a course lab has passed, or a leader without heartbeats.
+// A Tolerated problem is a goroutine that stays blocked after a test of a course lab has passed, or a leader without heartbeats.
 // The course's tests accept both. A panic or a data race after a test is a failure: under go test it would hit the next test.
-type Warning struct {
+type Tolerated struct {
 	Kind    string `json:"kind"` // leak, deadlock or silence
 	Summary string `json:"summary"`
 	Count   uint64 `json:"count"`  // of seeds
@@ -23,32 +23,32 @@ type Warning struct {
 	outcome *Outcome
 }
 
-// onlyWarns reports whether blocked goroutines after a test are warnings.
-func (p *Package) onlyWarns() bool { return p.isLab() && p.Leaks == "" }
+// toleratesLeaks reports whether blocked goroutines after a test are only noted.
+func (p *Package) toleratesLeaks() bool { return p.isLab() && p.Leaks == "" }
 
-// warnOfCycle turns a cycle of locks after the test into a warning.
-func (o *Outcome) warnOfCycle() {
+// tolerateCycle turns a cycle of locks after the test into a tolerated problem.
+func (o *Outcome) tolerateCycle() {
 	if o.Kind == "deadlock" && o.after.Began {
-		o.warnings = []Warning{{Kind: o.Kind, Summary: o.Summary, key: o.key}}
+		o.tolerated = []Tolerated{{Kind: o.Kind, Summary: o.Summary, key: o.key}}
 		o.Kind, o.Summary, o.key = "", "", ""
 	}
 }
 
-func (o *Outcome) warnOfLeaks(leaks []wait) {
+func (o *Outcome) tolerateLeaks(leaks []wait) {
 	for _, w := range leaks {
 		summary := afterTheTest + "a goroutine waits forever " + w.what
-		o.warnings = append(o.warnings, Warning{Kind: "leak", Summary: summary, key: w.what})
+		o.tolerated = append(o.tolerated, Tolerated{Kind: "leak", Summary: summary, key: w.what})
 	}
 	o.Stack = stacksOf(leaks)
 }
 
-// SilenceKind is that of the warning about a leader without heartbeats.
+// SilenceKind is that of a leader without heartbeats.
 const SilenceKind = "silence"
 
-func (o *Outcome) warnOfSilence() {
+func (o *Outcome) tolerateSilence() {
 	if o.silent && o.Kind == "" {
 		const summary = "a leader sends no heartbeats for a second, or until a follower deposes it"
-		o.warnings = append(o.warnings, Warning{Kind: SilenceKind, Summary: summary, key: SilenceKind})
+		o.tolerated = append(o.tolerated, Tolerated{Kind: SilenceKind, Summary: summary, key: SilenceKind})
 	}
 }
 
@@ -65,24 +65,24 @@ func (p *Package) ofCourse(w wait) bool {
 	return p.ownLine(w.stack) != ""
 }
 
-// addWarnings enters those of a run.
-func (t *tally) addWarnings(o *Outcome) {
-	for _, w := range o.warnings {
+// addTolerated enters those of a run.
+func (t *tally) addTolerated(o *Outcome) {
+	for _, w := range o.tolerated {
 		w.Seed, w.outcome = o.Seed, o
-		i, found := slices.BinarySearchFunc(t.warnings, w, func(a, b Warning) int { return cmp.Compare(a.key, b.key) })
+		i, found := slices.BinarySearchFunc(t.tolerated, w, func(a, b Tolerated) int { return cmp.Compare(a.key, b.key) })
 		if !found {
-			t.warnings = slices.Insert(t.warnings, i, w)
-		} else if w.Seed < t.warnings[i].Seed {
-			w.Count = t.warnings[i].Count
-			t.warnings[i] = w
+			t.tolerated = slices.Insert(t.tolerated, i, w)
+		} else if w.Seed < t.tolerated[i].Seed {
+			w.Count = t.tolerated[i].Count
+			t.tolerated[i] = w
 		}
-		t.warnings[i].Count++
+		t.tolerated[i].Count++
 	}
 }
 
-// reportWarnings gives each its example. That is not shrunk, so it names the seed's own sample, and not its many lines.
-func (t *tally) reportWarnings(s Stalls) (all []Warning) {
-	for _, w := range t.warnings {
+// reportTolerated gives each its example. That is not shrunk, so it names the seed's own sample, and not its many lines.
+func (t *tally) reportTolerated(s Stalls) (all []Tolerated) {
+	for _, w := range t.tolerated {
 		w.Example = s.Example(w.outcome)
 		if s.Lines == nil && len(w.Example.Lines) > 0 {
 			w.Example.Lines, w.Example.StallNS = nil, int64(s.Longest)
