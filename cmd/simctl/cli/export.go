@@ -114,11 +114,11 @@ func (f *exportFlags) chosen(oneKey bool) (export.Format, error) {
 	return export.JepsenKey(f.key), nil
 }
 
-// noteKeys warns that Knossos would misjudge the history of a key-value store.
+// noteKeys says that Knossos would misjudge the history of a key-value store.
 func (a *app) noteKeys(run *scenarios.Run) {
 	if h := run.Result.Operations; len(h) > 0 {
 		if op, ok := h[0].Input.(ops.Op); ok {
-			fmt.Fprintf(a.err, "simctl: this history has keys, which simctl check reads and Knossos does not; for Knossos, export one key, such as --key %s\n", printable(op.Key))
+			fmt.Fprintf(a.err, "simctl: note: this history has keys, which simctl check reads and Knossos does not; for Knossos, export one key, such as --key %s\n", printable(op.Key))
 		}
 	}
 }

@@ -18,8 +18,8 @@ func TestExportWritesEveryFormat(t *testing.T) {
 		in := &invocation{t: t, dir: dir, real: true}
 		toFile := in.run("export", "split-brain", "--set", "ops=40", "--format", f.Name, "-o", "out")
 		data, err := os.ReadFile(filepath.Join(dir, "out"))
-		warns := f.Name == "jepsen" // about keys; see TestExportForKnossos
-		if toFile.code != 0 || toFile.stdout != "" || (toFile.stderr != "") != warns || err != nil {
+		hasNote := f.Name == "jepsen" // about keys; see TestExportForKnossos
+		if toFile.code != 0 || toFile.stdout != "" || (toFile.stderr != "") != hasNote || err != nil {
 			t.Errorf("%s: exit %d, %v\n%.500s%s", f.Name, toFile.code, err, toFile.stdout, toFile.stderr)
 		}
 		if shown := in.run("export", "split-brain", "--set", "ops=40", "--format", f.Name); shown.code != 0 || shown.stdout != string(data) || len(data) == 0 {

@@ -14,6 +14,7 @@ import (
 
 	"distsim/cmd/simctl/internal/files"
 	"distsim/cmd/simctl/internal/try"
+	"distsim/internal/doubt"
 )
 
 const tryHelp = `Run a Linux program as the only node of a world, twice, to see whether it works in the
@@ -66,6 +67,7 @@ func (a *app) try() *cobra.Command {
 	flags.DurationVar(&f.Duration, "duration", 5*time.Second, "stop after this much virtual time")
 	flags.Uint64Var(&f.Seed, "seed", 1, "the seed of both runs")
 	flags.BoolVar(&f.json, "json", false, "print one JSON document")
+	acceptFlag(cmd, &f.Accepted)
 	return cmd
 }
 
@@ -102,10 +104,11 @@ func (f *tryFlags) readFiles() error {
 
 // showTried puts the verdict last, as a log can be long.
 func (a *app) showTried(r *try.Report, asJSON bool) error {
-	verdict, exit, repeats := "PASS", exitOK, "yes, a second run has the same log and trace hash"
-	if !r.Passed {
-		verdict, exit = "FAIL", exitUnexpected
+	verdict, repeats := r.Doubts.Class(), "yes, a second run has the same log and trace hash"
+	if !r.Repeats || !r.Passed && verdict == doubt.Scope {
+		verdict = doubt.Bug
 	}
+	exit := verdict.Exit()
 	if asJSON {
 		return cmp.Or(a.out.json(r), status(exit))
 	}
@@ -122,9 +125,7 @@ func (a *app) showTried(r *try.Report, asJSON bool) error {
 	if !r.Repeats {
 		repeats = "NO, a second run differs: " + printable(r.Divergence)
 	}
-	a.out.printf("repeats      %s\nunsupported  %s\n", repeats, cmp.Or(printable(strings.Join(r.Unsupported, ", ")), "no system calls"))
-	for _, w := range r.Warnings {
-		a.out.printf("warning      %s\n", printable(w))
-	}
+	a.out.printf("repeats     %s\nunsupported %s\n", repeats, cmp.Or(printable(strings.Join(r.Unsupported, ", ")), "no system calls"))
+	a.showDoubts(r.Doubts)
 	return status(exit)
 }

@@ -22,10 +22,10 @@ func TestTry(t *testing.T) {
 		code                int
 	}{
 		{"--env A=b --file /c=" + conf + " --mount " + conf, "echo $A $(cat /c " + conf + ")", "b 10.0.0.1 {ip}\n", 0},
-		{"--duration 1m", "sleep 99", "PASS at 60.000s: sh is still running\nrepeats      yes", 0},
+		{"--duration 1m", "sleep 99", "PASS at 60.000s: sh is still running\nrepeats     yes", 0},
 		{"", "printf un%s finished; sleep 99", "unfinished\n", 0},
 		{"", "sleep 2; exit 3", "sh exited with status 3", 1},
-		{"", "sleep 99 &", "a server must stay in the foreground", 0},
+		{"", "sleep 99 &", "\nnote        only a client may exit: a node ends with its first process", 0},
 		{"--duration 0", "", "want a positive duration", 2},
 		{"--env A", "", "want NAME=VALUE", 2},
 		{"--file c=" + conf, "", "want an absolute path", 2},

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"distsim/internal/doubt"
 	"distsim/internal/guests"
 	"distsim/internal/guests/stdio"
 	"distsim/sim"
@@ -20,11 +21,12 @@ type Command struct {
 	Args     []string
 	Seed     uint64
 	Duration time.Duration // of virtual time
+	Accepted doubt.Accepted
 }
 
 // A Report is what `try --json` prints.
 type Report struct {
-	Passed      bool     `json:"passed"`          // it has not failed, and repeats
+	Passed      bool     `json:"passed"`          // it has not failed, it repeats, and no doubt stands
 	End         string   `json:"end"`             // running, finished, or the violated property: exit, panic, hang, deadlock or an assertion
 	Detail      string   `json:"detail"`          // the end in a sentence
 	Stack       string   `json:"stack,omitempty"` // of a failure
@@ -33,8 +35,9 @@ type Report struct {
 	Divergence  string   `json:"divergence,omitempty"`
 	Hash        string   `json:"hash"`
 	Unsupported []string `json:"unsupported"` // system calls, sorted
-	Warnings    []string `json:"warnings"`
 	Log         []Line   `json:"log"`
+
+	Doubts doubt.Verdict `json:"doubts,omitzero"`
 }
 
 // A Line is one line of output.
@@ -92,7 +95,11 @@ func (c Command) once(ctx context.Context, program stdio.Program) (*Report, *sim
 	m := w.Internals().Guest(uint32(id))
 	r := &Report{
 		At: w.Now(), Hash: fmt.Sprintf("%016x", w.Hash()), Log: logOf(w.Trace()),
-		Warnings: append([]string{}, m.Warnings...), Unsupported: append([]string{}, slices.Compact(slices.Sorted(slices.Values(m.Unsupported)))...),
+		Unsupported: append([]string{}, slices.Compact(slices.Sorted(slices.Values(m.Unsupported)))...),
+	}
+	var doubts doubt.List
+	for _, text := range m.Warnings {
+		doubts.Add(doubt.Doubt{Name: doubt.Note, Text: text})
 	}
 	switch v, name := w.Violations(), m.Programs[0].Name; {
 	case len(v) > 0 && v[0].Property == "error":
@@ -106,8 +113,12 @@ func (c Command) once(ctx context.Context, program stdio.Program) (*Report, *sim
 		r.Passed, r.End, r.Detail, r.At = true, "running", name+" is still running", sim.Time(c.Duration)
 	default:
 		r.Passed, r.End, r.Detail = true, "finished", name+" exited with status 0"
-		r.Warnings = append(r.Warnings, "only a client may exit: "+guests.StayInForeground)
+		doubts.Add(doubt.New(doubt.Note, "", "only a client may exit: %s", guests.StayInForeground))
 	}
+	if r.Doubts = doubt.Judge(doubts, c.Accepted, doubt.Always); !r.Passed { // the failure comes first
+		r.Doubts.Notes, r.Doubts.Standing = append(r.Doubts.Standing, r.Doubts.Notes...), nil
+	}
+	r.Passed = r.Passed && r.Doubts.Standing == nil
 	return r, w.Trace(), ctx.Err()
 }
 
