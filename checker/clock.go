@@ -64,9 +64,9 @@ func refine(h []history.Op, reverse bool) (fine []history.Op, ambiguous bool) {
 	return fine, ambiguous
 }
 
-// doubt takes back the violations that only an order between processes proves that the history
+// reconsider takes back the violations that only an order between processes proves that the history
 // does not have. loose are the results without any such order.
-func doubt(results, loose []Result) {
+func reconsider(results, loose []Result) {
 	for i := range results {
 		r := &results[i]
 		if r.Verdict == Violated && loose[i].Verdict == Violated {

@@ -52,5 +52,5 @@
 //
 // To find mistakes in the model, the checker also calls Step with other outputs, and ignores panics in those calls. If
 // a rejected operation turns out to change the state, you get an error instead of a violation. If Step turns out to
-// treat a real result like an unknown outcome, a test prints a warning. These extra calls can miss a mistake.
+// treat a real result like an unknown outcome, a test ends with an error. These extra calls can miss a mistake.
 package checker

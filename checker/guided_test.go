@@ -93,7 +93,7 @@ func TestGuidedSearchAgreesWithBruteForce(t *testing.T) {
 		if holds, exhausted := checker.ByGuidance(h, fromEmpty(storeStep), ops.Result{}); holds != legal || exhausted == legal {
 			t.Fatalf("%v: holds: %t, exhausted: %t; by brute force it is legal: %t", h, holds, exhausted, legal)
 		}
-		if r := mustCheck(t, h, fromEmpty(storeStep), 0, ops.Result{}); (r.Verdict == checker.Holds) != legal || r.Evidence.Warning != "" {
+		if r := mustCheck(t, h, fromEmpty(storeStep), 0, ops.Result{}); (r.Verdict == checker.Holds) != legal || doubtOf(r) != "" {
 			t.Fatalf("%v: got %+v; by brute force it is legal: %t", h, r, legal)
 		}
 		if refuted := spec.KV().Refute(h, 0, 0); legal && refuted != nil || !legal && refuted == nil && strings.Contains(fmt.Sprint(h), "append") {
@@ -117,7 +117,7 @@ func TestNoBugOfAStoreHidesAmongTheUndecided(t *testing.T) {
 		for range 30 {
 			h := storeHistory(random, 50, 50, bug)
 			want, got := checker.Decide(h, spec.KV()), mustCheck(t, h, fromEmpty(storeStep), 8000, ops.Result{})
-			if got.Evidence.Suspect && got.Evidence.Warning != "" && strings.Contains(got.Detail, "no order so far explains is c") {
+			if got.Evidence.Suspect && doubtOf(got) != "" && strings.Contains(got.Detail, "no order so far explains is c") {
 				got.Verdict = checker.Violated
 				undecided++
 			}
@@ -143,8 +143,8 @@ func TestFailedGuidanceProvesNothing(t *testing.T) {
 	if holds, _ := checker.ByGuidance(h, reversed, ""); holds {
 		t.Error("the guided search has found an order")
 	}
-	if r := mustCheck(t, h, reversed, 0, ""); r.Verdict != checker.Holds || r.Evidence.Warning != "" {
-		t.Errorf("got %s with the warning %q, want a legal order", r.Detail, r.Evidence.Warning)
+	if r := mustCheck(t, h, reversed, 0, ""); r.Verdict != checker.Holds || doubtOf(r) != "" {
+		t.Errorf("got %s with the doubt %q, want a legal order", r.Detail, doubtOf(r))
 	}
 }
 

@@ -122,8 +122,8 @@ func (p *modelPart) check(budget Budget) Result {
 	if r.Verdict == Violated {
 		r.Detail += p.assumption()
 	}
-	if w := r.Evidence.Warning; r.Verdict == Holds && (w == "" || w == needsEqual) {
-		r.Evidence.Warning = cmp.Or(p.blindSpot(), w)
+	if d := r.Evidence.Doubt; r.Verdict == Holds && (d == nil || d == needsEqual) {
+		r.Evidence.Doubt = cmp.Or(p.blindSpot(), d)
 	}
 	r.Evidence.Work, p.model.work = p.model.work, 0
 	for i := range r.Ops {

@@ -1,9 +1,10 @@
 package checker
 
 import (
-	"fmt"
 	"reflect"
 	"slices"
+
+	"distsim/internal/doubt"
 )
 
 // The output that stands for an unknown outcome may be an ordinary value too. Step can then be wrong in two ways: it takes
@@ -57,9 +58,9 @@ func (m *userModel) rejectsWrite(n *callNotes, samples []sample) bool {
 	})
 }
 
-// blindSpot warns of a true answer that Step accepts as it does an unknown outcome; "" if there is none.
-// It is no error, because a correct model may allow one answer in every state, such as a cache's miss.
-func (p *modelPart) blindSpot() string {
+// blindSpot is the doubt about a true answer that Step accepts as it does an unknown outcome; nil if there is none.
+// A test can accept it, because a correct model may allow one answer in every state, such as a cache's miss.
+func (p *modelPart) blindSpot() *doubt.Doubt {
 	m := p.model
 	var samples []sample
 	for _, n := range p.notes {
@@ -70,11 +71,11 @@ func (p *modelPart) blindSpot() string {
 			samples = p.samples()
 		}
 		if m.isWildcard(n, samples) {
-			return fmt.Sprintf("an operation really returned %#v, which also stands for an unknown outcome, and the Porcupine model's Step "+
-				"accepts it in place of the right output, so a wrong answer can pass; remove that case from Step, %s", m.unknown, useMarker)
+			return new(doubt.New(doubt.UnsoundModel, "remove that case from Step, "+useMarker, "an operation really returned %#v, which also stands for an unknown outcome, "+
+				"and the Porcupine model's Step accepts it in place of the right output, so a wrong answer can pass", m.unknown))
 		}
 	}
-	return ""
+	return nil
 }
 
 // isWildcard reports whether an operation's output does the work of another one, which Step accepts only in some states.

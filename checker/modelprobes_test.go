@@ -66,7 +66,7 @@ func TestMistakesOfAModelAreNamed(t *testing.T) {
 		model         porcupine.Model
 		unknown       any
 		h             []history.Op
-		verdict, note string // a part of the error or warning
+		verdict, note string // a part of the error or doubt
 	}{
 		"plain register":       {registerAccepting(lost), none, emptied, "violated", ""},
 		"advice followed":      {registerAccepting(lost), lost, emptied, "violated", ""},
@@ -86,7 +86,7 @@ func TestMistakesOfAModelAreNamed(t *testing.T) {
 	} {
 		results, err := checker.Porcupine(c.h, c.model, 0, c.unknown)
 		r := checker.Merge(results)
-		verdict, note := fmt.Sprint(r.Verdict), r.Evidence.Warning
+		verdict, note := fmt.Sprint(r.Verdict), doubtOf(r)
 		if err != nil {
 			verdict, note = "error", err.Error()
 		}

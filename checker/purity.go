@@ -3,15 +3,20 @@ package checker
 import (
 	"reflect"
 
+	"distsim/internal/doubt"
 	"distsim/sim/history"
 )
 
 // A search returns to earlier states, so a Step that modifies one can make either verdict wrong.
-const (
-	modifiesState = "the model's Step modified the state that it was given, so its verdicts cannot be trusted; " +
-		"change a copy, as from maps.Clone or slices.Clone, and return that"
-	sharesMemory = "a state of the model changed after Step had returned it, so its verdicts cannot be trusted; " +
-		"states must not share memory that Step writes to: use append(slices.Clone(state), x), not append(state, x)"
+var (
+	modifiesState = &doubt.Doubt{Name: doubt.UnsoundModel,
+		Text:   "the model's Step modified the state that it was given, so its verdicts cannot be trusted",
+		Remedy: "change a copy, as from maps.Clone or slices.Clone, and return that",
+	}
+	sharesMemory = &doubt.Doubt{Name: doubt.UnsoundModel,
+		Text:   "a state of the model changed after Step had returned it, so its verdicts cannot be trusted",
+		Remedy: "states must not share memory that Step writes to: use append(slices.Clone(state), x), not append(state, x)",
+	}
 )
 
 // watchedState is a state with the fingerprint that it had at first.
@@ -27,14 +32,14 @@ func (w watchedState) changed() bool { return watched(w.state).print != w.print 
 // glance is how many steps of a history that holds are taken again to check the specification.
 const glance = 6
 
-// impurity repeats the start of a search, and says how a state was modified in it; "" if none was.
+// impurity repeats the start of a search, and says how a state was modified in it; nil if none was.
 // It takes only a glance at a history that holds, because most do.
-func (q *inquiry) impurity(verdict Verdict) string {
+func (q *inquiry) impurity(verdict Verdict) *doubt.Doubt {
 	if !q.spec.opaque() {
-		return ""
+		return nil
 	}
 	if t := reflect.TypeOf(q.spec.Init()); t != nil && (t.Kind() == reflect.String || t.Kind() <= reflect.Complex128) {
-		return ""
+		return nil
 	}
 	until, limit := everything, min(firstRound*nextRound, q.budget.steps())
 	if verdict == Holds {
@@ -45,7 +50,7 @@ func (q *inquiry) impurity(verdict Verdict) string {
 	return problem
 }
 
-func watchStates(s completeSpec, view []history.Op, limit int64) (problem string, work int64) {
+func watchStates(s completeSpec, view []history.Op, limit int64) (problem *doubt.Doubt, work int64) {
 	var w Spec[any, any, any]
 	hash := s.hasher()
 	w.Init = func() any { return watched(s.Init()) }
@@ -53,10 +58,10 @@ func watchStates(s completeSpec, view []history.Op, limit int64) (problem string
 	w.Hash = func(state any) uint64 { return hash(state.(watchedState).state) }
 	w.Step = func(state, in, out any, known bool) (any, bool) {
 		from := state.(watchedState)
-		if problem == "" && from.changed() {
+		if problem == nil && from.changed() {
 			problem = sharesMemory
 		}
-		if problem != "" {
+		if problem != nil {
 			return nil, false
 		}
 		next, ok := s.Step(from.state, in, out, known)

@@ -6,16 +6,21 @@ import (
 	"runtime"
 	"strings"
 
+	"distsim/internal/doubt"
 	"distsim/internal/self"
 	"distsim/sim/history"
 )
 
 // A search relies on Step to give equal results for equal arguments, and on Equal to recognize them.
-const (
-	notDeterministic = "the model's Step gives different results for equal arguments, so its verdicts cannot be trusted; " +
-		"look for iteration over a map, randomness, the clock, and variables that Step changes"
-	needsEqual = "equal states of the model compare as different, which makes the search slow and leaves histories undecided; " +
-		"a state that is or contains a pointer needs an Equal that compares the contents"
+var (
+	notDeterministic = &doubt.Doubt{Name: doubt.UnsoundModel,
+		Text:   "the model's Step gives different results for equal arguments, so its verdicts cannot be trusted",
+		Remedy: "look for iteration over a map, randomness, the clock, and variables that Step changes",
+	}
+	needsEqual = &doubt.Doubt{Name: doubt.Note,
+		Text:   "equal states of the model compare as different, which makes the search slow and leaves histories undecided",
+		Remedy: "a state that is or contains a pointer needs an Equal that compares the contents",
+	}
 )
 
 // A small map has the same order in seven of eight iterations, so one further call is not enough before a violation is reported.
@@ -29,14 +34,14 @@ type repeater struct {
 	spec    completeSpec
 	repeats int64
 	steps   int64
-	problem string
+	problem *doubt.Doubt
 }
 
-// unrepeatable returns notDeterministic or needsEqual if repeated calls of Step show that problem, and otherwise "".
+// unrepeatable returns notDeterministic or needsEqual if repeated calls of Step show that problem, and otherwise nil.
 // If the history holds, it repeats only the first operations, and each only once.
-func (q *inquiry) unrepeatable(found finding) string {
+func (q *inquiry) unrepeatable(found finding) *doubt.Doubt {
 	if isShipped(q.spec.types.step) {
-		return ""
+		return nil
 	}
 	r := &repeater{spec: q.spec, repeats: 1}
 	if found.verdict == Holds {
@@ -48,7 +53,7 @@ func (q *inquiry) unrepeatable(found finding) string {
 	}
 	q.work += r.steps
 	if found.verdict == Violated && r.problem == needsEqual { // the violation is certain all the same
-		return ""
+		return nil
 	}
 	return r.problem
 }

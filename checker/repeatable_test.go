@@ -50,15 +50,15 @@ func TestStepThatIsNotDeterministicIsAnError(t *testing.T) {
 	}
 }
 
-func TestStatesThatDifferInAPassingHistoryGetAWarning(t *testing.T) {
+func TestStatesThatDifferInAPassingHistoryAreDoubted(t *testing.T) {
 	add := unsteadyCounter(2)
 	r := mustCheck(t, inTurn("inc", nil), fromZero(func(n, _, _ any) (bool, any) { return true, add(n.(int)) }), 0)
-	if r.Verdict != checker.Holds || !strings.Contains(r.Evidence.Warning, "different results for equal arguments") {
-		t.Errorf("got %s with the warning %q", r.Detail, r.Evidence.Warning)
+	if r.Verdict != checker.Holds || !strings.Contains(doubtOf(r), "different results for equal arguments") {
+		t.Errorf("got %s with the doubt %q", r.Detail, doubtOf(r))
 	}
 }
 
-func TestPointerWithoutEqualGetsAWarning(t *testing.T) {
+func TestPointerWithoutEqualIsNoted(t *testing.T) {
 	for _, c := range []struct {
 		equal func(a, b any) bool
 		last  int
@@ -75,8 +75,8 @@ func TestPointerWithoutEqualGetsAWarning(t *testing.T) {
 			Equal: c.equal,
 		}
 		r := mustCheck(t, inTurn("inc", 1, "inc", c.last), model, 0)
-		if r.Verdict != c.want || strings.Contains(r.Evidence.Warning, "needs an Equal") != c.warns {
-			t.Errorf("with Equal: %t: got %s with the warning %q", c.equal != nil, r.Detail, r.Evidence.Warning)
+		if r.Verdict != c.want || strings.Contains(doubtOf(r), "needs an Equal") != c.warns {
+			t.Errorf("with Equal: %t: got %s with the doubt %q", c.equal != nil, r.Detail, doubtOf(r))
 		}
 	}
 }
@@ -108,7 +108,15 @@ func TestRepeatedStepsNeedNoEqual(t *testing.T) {
 		Init: func() any { return []any{} },
 		Step: func(list, in, _ any) (bool, any) { return true, append(slices.Clone(list.([]any)), in) },
 	}
-	if r := mustCheck(t, inTurn("a", 1), log, 0); r.Verdict != checker.Holds || r.Evidence.Warning != "" {
-		t.Errorf("got %s with the warning %q", r.Detail, r.Evidence.Warning)
+	if r := mustCheck(t, inTurn("a", 1), log, 0); r.Verdict != checker.Holds || doubtOf(r) != "" {
+		t.Errorf("got %s with the doubt %q", r.Detail, doubtOf(r))
 	}
+}
+
+// doubtOf is the text of a result's doubt, or "".
+func doubtOf(r checker.Result) string {
+	if r.Evidence.Doubt == nil {
+		return ""
+	}
+	return r.Evidence.Doubt.String()
 }

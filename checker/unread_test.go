@@ -50,7 +50,7 @@ func TestUnreadWritesHideNoBugOfAQueue(t *testing.T) {
 		{"correct, but only with unread items", "length", 9, checker.Unknown},
 	} {
 		r := mustCheck(t, inTurn(append(start, c.in, c.out)...), queueOfNumbers, 4000, history.Unknown)
-		if r.Verdict != c.want || strings.Contains(r.Evidence.Warning, "points to a bug") != (c.want == checker.Unknown) {
+		if r.Verdict != c.want || strings.Contains(doubtOf(r), "points to a bug") != (c.want == checker.Unknown) {
 			t.Errorf("%s: got %v, want %v: %s", c.name, r.Verdict, c.want, r.Detail)
 		}
 	}
@@ -84,7 +84,7 @@ func TestNoBugOfAMapHidesAmongTheUndecided(t *testing.T) {
 }
 
 // Each write of this store raises the revision that a read returns, so the writes that nobody reads matter.
-func TestUnreadWritesOfAStoreWithRevisionsGetNoWarning(t *testing.T) {
+func TestUnreadWritesOfAStoreWithRevisionsAreNotDoubted(t *testing.T) {
 	type stored struct{ value, revision int }
 	model := porcupine.Model{
 		Init: func() any { return stored{} },
@@ -102,8 +102,8 @@ func TestUnreadWritesOfAStoreWithRevisionsGetNoWarning(t *testing.T) {
 	pairs = append(pairs, "get", stored{123, 3})
 	for _, last := range []stored{{123, 3}, {100, 14}} {
 		r := mustCheck(t, inTurn(append(pairs, "get", last)...), model, 32_000, history.Unknown)
-		if r.Verdict == checker.Violated || r.Evidence.Warning != "" {
-			t.Errorf("with the last read %v: got %s, and the warning %q", last, r.Detail, r.Evidence.Warning)
+		if r.Verdict == checker.Violated || doubtOf(r) != "" {
+			t.Errorf("with the last read %v: got %s, and the doubt %q", last, r.Detail, doubtOf(r))
 		}
 	}
 }

@@ -69,8 +69,8 @@ type Result struct {
 	Vacuous bool
 
 	// Witnessed declares that this history could have violated the property. Without it, a test lists the property as
-	// checked only once the checker has rejected a falsified copy of some history. Set it if a test wrongly calls a
-	// property not tested, such as one that compares each answer with a constant.
+	// checked only once the checker has rejected a falsified copy of some history. Set it if a test wrongly says that a
+	// property could not have failed, such as one that compares each answer with a constant.
 	Witnessed bool
 
 	// Cycle is set if the violation is a cycle of dependencies between transactions. Cycle[i] leads from
@@ -130,13 +130,13 @@ func Merge(results []Result) Result {
 	for _, r := range results[1:] {
 		checked, steps := merged.Checked+r.Checked, merged.Steps+r.Steps
 		vacuous, witnessed := merged.Vacuous && r.Vacuous, merged.Witnessed || r.Witnessed
-		work, warning := merged.Evidence.Work+r.Evidence.Work, cmp.Or(merged.Evidence.Warning, r.Evidence.Warning)
+		work, first := merged.Evidence.Work+r.Evidence.Work, cmp.Or(merged.Evidence.Doubt, r.Evidence.Doubt)
 		if total := Combine(merged.Verdict, r.Verdict); total != merged.Verdict || total == Unknown && r.Evidence.Suspect {
 			merged = r
 		}
 		merged.Checked, merged.Steps = checked, steps
 		merged.Vacuous, merged.Witnessed = vacuous, witnessed
-		merged.Evidence.Work, merged.Evidence.Warning = work, warning
+		merged.Evidence.Work, merged.Evidence.Doubt = work, first
 	}
 	if merged.Verdict == Unknown {
 		merged.again = func(budget Budget) Result {

@@ -17,7 +17,7 @@ import (
 //
 // The fault reveals state that a service keeps outside its volumes, and callers that resolve its name only once. It
 // skips nodes that would neither lose files nor change their address. To use it, list it among the test's faults. A
-// Compose test that does not list it may still try a new address, but reports a resulting failure only as a warning.
+// Compose test that does not list it may still try a new address, but tolerates a resulting failure.
 type Recreate struct {
 	Target    Target
 	KeepFiles bool

@@ -1,17 +1,17 @@
 package scenarios
 
 import (
-	"fmt"
 	"maps"
 	"slices"
 
 	"distsim/faults"
+	"distsim/internal/doubt"
 	"distsim/internal/hunt"
 )
 
-// Unused returns one line of text for each value in Params that no run has used. The argument has the parameters of all
+// Unused returns a doubt for each value in Params that no run has used. The argument has the parameters of all
 // runs. Unused is for simtest, and not part of the API.
-func (p Protocol) Unused(planned hunt.ParamSet) (lines []string) {
+func (p Protocol) Unused(planned hunt.ParamSet) (all doubt.List) {
 	s, err := p.scenario()
 	if err != nil {
 		return nil
@@ -22,32 +22,34 @@ func (p Protocol) Unused(planned hunt.ParamSet) (lines []string) {
 	}
 	for _, name := range slices.Sorted(maps.Keys(p.Params)) {
 		for _, text := range p.Params.texts(name) {
-			if why := p.whyUnused(*s, first, Value{Name: name, Text: text}, planned); why != "" {
-				lines = append(lines, fmt.Sprintf("%s=%s of Protocol.Params, %s", name, text, why))
+			if d, unused := p.whyUnused(*s, first, Value{Name: name, Text: text}, planned); unused {
+				all.Add(d)
 			}
 		}
 	}
-	return slices.Compact(lines)
+	return all
 }
 
-// whyUnused is "" for a value that has run. first has the first listed value of each parameter.
-func (p Protocol) whyUnused(s Scenario, first Values, v Value, planned hunt.ParamSet) string {
+// whyUnused is the doubt about a value that has not run. first has the first listed value of each parameter.
+func (p Protocol) whyUnused(s Scenario, first Values, v Value, planned hunt.ParamSet) (d doubt.Doubt, unused bool) {
 	all := append(slices.Clip(first), v)
 	_, clash := s.Resolve(all)
 	s.Validate = nil
 	values, err := s.Resolve(all)
 	if err != nil {
-		return ""
+		return d, false
 	}
 	text := values.Text(v.Name) // as plans spell it
 	planted, err := p.plant(&s, values)
+	d = doubt.New(doubt.UnusedChoice, "remove that value, or what excludes it", "no run had %s=%s of Protocol.Params", v.Name, v.Text)
 	switch {
 	case err == nil && planted.Text(v.Name) != text:
-		return fmt.Sprintf("since Protocol.Bug sets %s=%s", v.Name, planted.Text(v.Name))
+		return d.With(", since Protocol.Bug sets %s=%s", v.Name, planted.Text(v.Name)), true
 	case planned[faults.Param{Name: v.Name, Value: text}]:
-		return ""
+		return d, false
 	case clash != nil:
-		return fmt.Sprintf("which no run had (%v)", clash)
+		return d.With(" (%v)", clash), true
 	}
-	return "which no run had"
+	d.Name, d.Remedy = doubt.Note, "run more seeds"
+	return d, true
 }

@@ -10,11 +10,11 @@ const (
 	AlwaysSettle
 	ListedFaultsWait
 	AwaitSlowStart
-	AllowNoSuccess
+	EndClients
 	SetDate
 	FewerFaults
 	AddProbe
-	FailOnExceptions
+	LetFaultsStrike
 	FailOnSilence
 	FailOnMoves
 	AddMoves
@@ -78,11 +78,12 @@ var wordings = [...]struct{ goTest, compose, historyFile string }{
 		compose: "with listed faults the clients wait only for the plan's start and for depends_on",
 	},
 	AwaitSlowStart: {
-		goTest:  "If the service takes minutes to start, set Config.Setup to a client that waits for it.",
-		compose: "If a service takes minutes to start, give it a healthcheck, and let the clients depend on it with condition: service_healthy.",
+		goTest:  "remove the cause of that error; if the service takes minutes to start, set Config.Setup to a client that waits for it",
+		compose: "remove the cause of that error; if a service takes minutes to start, give it a healthcheck, and let the clients depend on it with condition: service_healthy",
 	},
-	AllowNoSuccess: {
-		goTest: "If that is expected, set Config.AllowNoSuccess.",
+	EndClients: {
+		goTest:  "let each client return after a fixed number of operations, or set Config.Quiet to end them at a deadline",
+		compose: "let each client exit after a fixed number of operations, or set x-sim.recovery to end them at a deadline",
 	},
 	SetDate: {
 		goTest:  "unless Config.Date sets another date",
@@ -96,9 +97,9 @@ var wordings = [...]struct{ goTest, compose, historyFile string }{
 		goTest:  "set Config.Probe",
 		compose: "add a service with x-sim.role: probe",
 	},
-	FailOnExceptions: {
-		goTest:  "Config.FailOnExceptions makes that a failure",
-		compose: "x-sim.exceptions: fail makes that a failure",
+	LetFaultsStrike: {
+		goTest:  "keep the clients busy for as long as the faults last, and check their targets and times",
+		compose: "keep the clients busy for some seconds, and check that x-sim.faults has targets",
 	},
 	FailOnSilence: {
 		goTest:  "Config.WithDroppedConnections makes that a failure",
@@ -114,8 +115,8 @@ var wordings = [...]struct{ goTest, compose, historyFile string }{
 		goTest: "so the checker had nothing to check",
 	},
 	RecordOperations: {
-		goTest:  "clients record operations with Invoke, or guest.Do in a guest",
-		compose: "clients append operations to the file $SIM_HISTORY",
+		goTest:  "let the clients record their operations with Invoke, or with guest.Do in a guest",
+		compose: "let the clients append their operations to the file $SIM_HISTORY",
 	},
 	RecordInGuests: {
 		goTest:  "clients record them with guest.Do",

@@ -29,15 +29,19 @@ func New(name Name, remedy, format string, args ...any) Doubt {
 	return Doubt{Name: name, Remedy: remedy, Text: fmt.Sprintf(format, args...)}
 }
 
+// With returns the doubt with a formatted Detail.
+func (d Doubt) With(format string, args ...any) Doubt {
+	d.Detail = fmt.Sprintf(format, args...)
+	return d
+}
+
 // A List has each doubt once. It is sorted, so it does not depend on the order of runs.
 type List []Doubt
 
 // Add enters doubts. Of those with the same name and text, it adds up the runs and keeps the one with the lowest seed.
 func (l *List) Add(more ...Doubt) {
 	for _, d := range more {
-		i, known := slices.BinarySearchFunc(*l, d, func(a, b Doubt) int {
-			return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.Text, b.Text))
-		})
+		i, known := slices.BinarySearchFunc(*l, d, compare)
 		if !known {
 			*l = slices.Insert(slices.Clip(*l), i, d)
 			continue
@@ -49,6 +53,21 @@ func (l *List) Add(more ...Doubt) {
 		}
 		old.Runs = runs
 	}
+}
+
+func compare(a, b Doubt) int { return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.Text, b.Text)) }
+
+// Find returns the doubt with the name and the text of another.
+func (l List) Find(like Doubt) (_ Doubt, found bool) {
+	if i := slices.IndexFunc(l, func(d Doubt) bool { return compare(d, like) == 0 }); i >= 0 {
+		return l[i], true
+	}
+	return Doubt{}, false
+}
+
+// Only returns the doubts that meet a condition.
+func (l List) Only(keep func(Doubt) bool) List {
+	return slices.DeleteFunc(slices.Clone(l), func(d Doubt) bool { return !keep(d) })
 }
 
 // Has reports whether some doubt has a name.

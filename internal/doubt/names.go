@@ -26,7 +26,7 @@ type Basis int
 // The bases.
 const (
 	Certain Basis = iota // one run is enough
-	Seen                 // some run shows it, but few runs are watched for it
+	Seen                 // some run shows it, but a correct test may have it in rare runs
 	Absence              // no run has shown something
 	Share                // too many runs have it
 )
@@ -58,11 +58,14 @@ const (
 	OuterVariable Name = "outer-variable"
 	LostChange    Name = "value-receiver"
 	BadRecording  Name = "bad-recording"
-	NotServing    Name = "not-serving"
+	EarlyExit     Name = "early-exit"
+	LoopbackOnly  Name = "loopback-only"
 
-	Waste     Name = "needless-work"
-	Exception Name = "exception"
-	Unwritten Name = "unwritten-read"
+	Waste      Name = "needless-work"
+	Exception  Name = "exception"
+	ChildCrash Name = "child-crash"
+	BusyLoop   Name = "busy-loop"
+	Unwritten  Name = "unwritten-read"
 
 	Note Name = "note"
 )
@@ -80,17 +83,17 @@ var Kinds = []Kind{
 	{NoOperations, Inconclusive, Absence, "there is a checker, but no client records an operation"},
 	{NoSuccess, Inconclusive, Absence, "no operation succeeds, or none of one guest, or none of one kind that a test kit needs"},
 	{CannotFail, Inconclusive, Absence, "the checker accepts every falsified history"},
-	{IdleProperty, Inconclusive, Absence, "an invariant of the test never has anything to check"},
-	{FailingOperations, Inconclusive, Share, "most operations of guests fail with one error"},
+	{IdleProperty, Inconclusive, Absence, "an invariant of the test, or `AtRest`, never has anything to check"},
+	{FailingOperations, Inconclusive, Share, "most operations of guests end in one error, or in half of the runs none succeeds while the faults last"},
 	{NeverServedAgain, Inconclusive, Share, "in a fifth of the runs, no operation succeeds any more after some fault"},
 	{UnfinishedClients, Inconclusive, Absence, "the clients never finish their work"},
 	{NoFaults, Inconclusive, Absence, "the test lists faults, but none takes effect"},
-	{MissingCoverage, Inconclusive, Certain, "no run reaches an item of the required coverage"},
+	{MissingCoverage, Inconclusive, Absence, "no run reaches an item of the required coverage"},
 	{UnusedChoice, Inconclusive, Absence, "a listed value or an action is never used, or `Buggify` is never asked"},
 	{SkippedRuns, Inconclusive, Absence, "the test skips every run"},
-	{Undecided, Inconclusive, Certain, "a checker cannot decide a history that points to a bug"},
+	{Undecided, Inconclusive, Seen, "a checker cannot decide a history that points to a bug"},
 	{OtherCause, Inconclusive, Certain, "seeds fail with a known cause, although the plan of that cause passes"},
-	{NoBaseline, Inconclusive, Certain, "the test has a probe, but its run without faults is incomplete"},
+	{NoBaseline, Inconclusive, Seen, "the test has a probe, but the checks of recovery lack a complete run without faults to compare with"},
 	{UnjudgedTest, Inconclusive, Certain, "`simctl stress --run` names a test that skips itself or is unsupported"},
 	{SkippedCheck, Inconclusive, Certain, "`simctl stress` completes the check of `--leaks` or `--state` in no run of a test"},
 
@@ -102,10 +105,13 @@ var Kinds = []Kind{
 	{OuterVariable, Mistake, Certain, "the code of a server changes a variable outside the node"},
 	{LostChange, Mistake, Certain, "a method of a node changes a copy of its receiver"},
 	{BadRecording, Mistake, Certain, "a guest records operations or assertions in a way that hides them or leaks a secret"},
-	{NotServing, Mistake, Certain, "without any fault, a guest exits, does not start, or cannot be reached"},
+	{EarlyExit, Mistake, Seen, "without any fault, a server exits with 0, or a client returns before its work is done"},
+	{LoopbackOnly, Mistake, Seen, "without any fault, a node calls a server that listens only on localhost"},
 
 	{Waste, Bug, Certain, "a test kit sees work that a correct protocol rarely does, such as a log that grows while it is idle"},
-	{Exception, Bug, Certain, "a guest has an uncaught exception, a recovered panic, a crashed child process or a busy loop"},
+	{Exception, Bug, Certain, "a guest has an uncaught exception, or a panic that net/http recovers"},
+	{ChildCrash, Bug, Certain, "a child process of a guest crashes"},
+	{BusyLoop, Bug, Certain, "a guest polls for a second without waiting, or spins after a signal to stop"},
 	{Unwritten, Bug, Certain, "in a file for `simctl check`, a transaction reads a value of a register that none has written"},
 
 	{Note, Scope, Certain, "a limit of distsim, or the result of an experiment that the test has not asked for"},
@@ -147,4 +153,9 @@ func (a Accepted) Check() error {
 		}
 	}
 	return nil
+}
+
+// OfAllowNoSuccess are the names that the setting AllowNoSuccess accepts.
+func OfAllowNoSuccess() Accepted {
+	return Accepted{string(CannotFail), string(FailingOperations), string(NeverServedAgain), string(NoSuccess)}
 }

@@ -28,7 +28,7 @@ func (d Doubt) String() string {
 // Among is what was seen, with its share of so many runs.
 func (d Doubt) Among(runs int) string {
 	switch {
-	case runs <= 1 || d.Runs == 0 || d.Runs >= runs:
+	case d.Runs == 0 || d.Runs >= runs:
 		return d.Text + d.Detail
 	case d.Runs == 1:
 		return fmt.Sprintf("in seed %d, %s%s", d.Seed, d.Text, d.Detail)
@@ -61,6 +61,14 @@ func (v Verdict) Lines(runs int) (lines []string) {
 	for _, d := range v.Notes {
 		d.Text, d.Detail = d.Among(runs), ""
 		lines, label = append(lines, fmt.Sprintf("%-12s%s", label, d)), ""
+	}
+	return lines
+}
+
+// Strings are the doubts, each in one line.
+func (l List) Strings() (lines []string) {
+	for _, d := range l {
+		lines = append(lines, d.String())
 	}
 	return lines
 }

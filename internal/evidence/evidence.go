@@ -11,6 +11,8 @@ import (
 	"fmt"
 	"strings"
 	"time"
+
+	"distsim/internal/doubt"
 )
 
 // Evidence is what is known of a finding beside its detail. It is zero for one that a user's own code reports.
@@ -33,9 +35,11 @@ type Evidence struct {
 	Stack   string // as it was reported, if the finding has that of its chain of waits instead
 
 	// These are from a checker, whatever its verdict.
-	Work    int64  `json:"-"`          // the steps of all its searches, including those for the explanation
-	Warning string `json:"-"`          // a reason to doubt the verdict, in the same words for all runs
-	Suspect bool   `json:",omitempty"` // it is undecided, and only values that nobody has read could explain it; this fails no test
+	Work    int64        `json:"-"`          // the steps of all its searches, including those for the explanation
+	Doubt   *doubt.Doubt `json:"-"`          // a reason to distrust the verdict; nil: none
+	Suspect bool         `json:",omitempty"` // it is undecided, and only values that nobody has read could explain it
+
+	Incidental bool `json:"-"` // it is not what the checker is for, so its witness does not show that the checker could have failed
 
 	OutOfBudget bool `json:",omitempty"` // it is undecided, and a larger budget may decide it
 

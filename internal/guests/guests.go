@@ -6,6 +6,7 @@ import (
 	"reflect"
 	"time"
 
+	"distsim/internal/doubt"
 	"distsim/internal/evidence"
 )
 
@@ -32,7 +33,7 @@ type Machine struct {
 	Memory any
 
 	Unsupported []string // the system calls that were refused
-	Warnings    []string // about what may keep the run from testing anything
+	Doubts      doubt.List
 	Caveats     []string // how its run differs from one under Docker
 	Loop        Loop     // the latest; zero: none
 

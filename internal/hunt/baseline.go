@@ -20,8 +20,8 @@ func Measure(test Test, label string, keepGoing bool, notef func(string, ...any)
 	} else {
 		notef("%v", cost)
 	}
-	for _, w := range control.Warnings {
-		notef("warning: %s", w)
+	for _, d := range control.Remarks {
+		notef("note: without any fault, %v", d)
 	}
 	return &Baseline{Cost: cost, doubtful: control.Doubtful, keepGoing: keepGoing}
 }

@@ -4,6 +4,7 @@
 // session.go orders the jobs · result.go decides what becomes of a run · causes.go groups failures and counts known ones
 // undecided.go bounds the runs without a verdict · repeat.go runs the first seeds again
 // saved.go and nearby.go are about regression tests · limits.go and budget.go end a hunt early
-// totals.go sums up · verdict.go judges · loop.go runs seeds in parallel for a driver, and enters them in order
+// totals.go sums up · verdict.go judges · doubts.go decides the reasons to distrust a pass
+// loop.go runs seeds in parallel for a driver, and enters them in order
 // test.go is a test that simctl runs · baseline.go and cost.go are its run without faults
 package hunt

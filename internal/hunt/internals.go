@@ -3,6 +3,7 @@ package hunt
 import (
 	"time"
 
+	"distsim/internal/doubt"
 	"distsim/sim/run"
 )
 
@@ -14,8 +15,10 @@ type HostInternals struct {
 
 // ReportInternals is what simctl needs of a scenarios.HuntReport beyond its API.
 type ReportInternals[Report any] struct {
-	Add        func(other *Report)
-	Sweep      func() *Sweep  // what the verdict depends on
-	Groups     func() *Groups // the failures by their first causes, in the order of the list
-	ListCauses func()         // sets the report's Causes to those groups
+	Add         func(other *Report)
+	Sweep       func() *Sweep             // what the verdict depends on
+	Groups      func() *Groups            // the failures by their first causes, in the order of the list
+	Restore     func(standing doubt.List) // marks the report as stored, and takes the doubts that stood in it or in another shard
+	JudgeDoubts func()                    // sets the report's Doubts
+	ListCauses  func()                    // sets the report's Causes to those groups
 }

@@ -115,7 +115,7 @@ func (s *Session) retrace(first *run.Result, closely bool, again func(run.Option
 		}
 		second = r
 		if r.Coverage != nil {
-			s.warnings = append(s.warnings, r.Coverage.Warnings...)
+			s.doubts.Add(r.Coverage.Raised()...)
 		}
 		isNew := func(c cause.Cause) bool { return s.Known.Find(c.Names) == nil }
 		if len(r.Findings) > len(first.Findings) && !slices.ContainsFunc(cause.Of(r, nil), isNew) {
@@ -135,11 +135,11 @@ func (s *Session) retrace(first *run.Result, closely bool, again func(run.Option
 	return first, unsteady, err
 }
 
-// AddWarnings adds those that only the repeated runs have, since they are watched more closely.
-func (s *Session) AddWarnings(c *run.Coverage) {
-	for _, w := range s.warnings {
-		if !slices.ContainsFunc(c.Warnings, func(x run.Counted) bool { return x.Text == w.Text }) {
-			c.Warnings = append(c.Warnings, w)
+// AddDoubts adds those that only the repeated runs have, since they are watched more closely.
+func (s *Session) AddDoubts(c *run.Coverage) {
+	for _, d := range s.doubts {
+		if _, known := c.Doubts.Find(d); !known && d.Runs > 0 {
+			c.Doubts.Add(d)
 		}
 	}
 }

@@ -7,8 +7,8 @@ import (
 	"sync"
 
 	"distsim/faults"
+	"distsim/internal/doubt"
 	"distsim/internal/failure/shrunk"
-	"distsim/sim/run"
 )
 
 // Settings are all that differs between hunts.
@@ -55,8 +55,8 @@ type Session struct {
 
 	first    []Result // that run again
 	repeated bool
-	warnings []run.Counted // of the repeated runs
-	doubtful faults.Plan   // of the first undecided seed
+	doubts   doubt.List  // of the repeated runs
+	doubtful faults.Plan // of the first undecided seed
 }
 
 // A Job is the next thing that a driver is to do.
@@ -180,5 +180,6 @@ func (s *Session) Stopped() bool {
 func (s *Session) End(sums *Sweep) *Sweep {
 	sums.Failed, sums.Known, sums.Plans = s.failed, s.Known.Seen(), s.Tried
 	sums.Undecided, sums.Tallies = s.Undecided, s.Known
+	sums.Drawn, sums.Guests = s.Drawn, s.work > 0
 	return sums
 }

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/doubt"
 	"distsim/internal/planning/matrix"
 	"distsim/sim"
 	"distsim/sim/run"
@@ -73,7 +74,7 @@ type Store interface {
 
 // Control is what the run that measures a test has shown.
 type Control struct {
-	Warnings []string
+	Remarks  doubt.List
 	Stored   bool // an earlier command has made the run
 	Doubtful bool // something in it has gone wrong
 

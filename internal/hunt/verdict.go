@@ -1,13 +1,11 @@
 package hunt
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
-	"distsim/internal/advice"
+	"distsim/internal/doubt"
 	"distsim/sim/run"
-	"distsim/sim/transcript/phrase"
 )
 
 // A Sweep is what the runs of a hunt have shown, as far as its verdict and its summary depend on that.
@@ -33,8 +31,15 @@ type Sweep struct {
 	Interrupted bool
 	IdleShard   bool // the test has more shards than seeds, and this one has none
 
-	Checker       bool // the test has one, so its clients must record operations
-	OneSeedCounts bool // a single run is all that the test has, and no replay of one that the user has chosen
+	Checker bool // the test has one, so its clients must record operations
+	Guests  bool // its runs have some
+	Drawn   bool // rapid has chosen the runs
+	Replay  bool // the user has chosen one run
+	Calm    bool // the user has asked for runs without faults
+	Final   bool // no further seed can run, or none would differ
+
+	More   doubt.List // that only the driver knows of
+	Proven doubt.List // by the sample; see Confirms
 }
 
 // A Reason is why a hunt has its verdict.
@@ -48,10 +53,12 @@ const (
 	Setback
 	Violations
 	MissingViolation
-	Vacuous
-	MissingCoverage
+	SignOfBug // this, WrongSetUp and Doubted are the classes of a doubt that stands
 	NeverViolated
 
+	WrongSetUp
+
+	Doubted
 	Undecided
 	PlanUndecided
 	Stuck
@@ -68,8 +75,10 @@ func (r Reason) Exit() int {
 	switch {
 	case r == Interrupted:
 		return 130
-	case r < Undecided:
+	case r < WrongSetUp:
 		return 1
+	case r == WrongSetUp:
+		return 2
 	case r < OnlyExpected:
 		return 3
 	}
@@ -85,21 +94,22 @@ func (s *Sweep) Reasons() (all []Reason) {
 	if s.Totals != nil {
 		totals = *s.Totals
 	}
-	vacuous := s.WhyVacuous() != ""
+	doubts := s.Doubts()
 	for reason, applies := range []bool{
 		Interrupted:      s.Interrupted,
-		WithoutFaults:    totals.WithoutFaults && (s.Failed || vacuous),
+		WithoutFaults:    totals.WithoutFaults && (s.Failed || slices.ContainsFunc(doubts.Standing, IsVacuous)),
 		PlanFails:        slices.ContainsFunc(s.Plans, SavedPlan.Fails),
 		Setback:          s.Setback,
 		Violations:       s.Failed,
 		MissingViolation: s.Missing,
-		Vacuous:          vacuous,
-		MissingCoverage:  len(s.Coverage.Missing()) > 0,
+		SignOfBug:        doubts.Class() == doubt.Bug,
 		NeverViolated:    s.Unseen,
+		WrongSetUp:       doubts.Class() == doubt.Mistake,
+		Doubted:          doubts.Class() == doubt.Inconclusive,
 		Undecided:        s.Undecided.AreTooMany(s.Ran),
 		PlanUndecided:    slices.ContainsFunc(s.Plans, SavedPlan.Undecided),
 		Stuck:            s.Stuck,
-		EndedEarly:       s.Known && s.Checker && totals.EndedEarly == s.Ran && s.enoughRuns(),
+		EndedEarly:       s.Known && s.Checker && totals.EndedEarly == s.Ran && s.Ran > 0 && !s.Replay,
 		NoSeeds:          s.Ran == 0 && !s.IdleShard,
 		OnlyExpected:     s.Expected,
 		OnlyKnown:        s.Known,
@@ -115,31 +125,5 @@ func (s *Sweep) Reasons() (all []Reason) {
 // Violated reports whether some seed has a violation, if only an expected or a known one.
 func (s *Sweep) Violated() bool { return s.Failed || s.Expected || s.Known }
 
-func (s *Sweep) enoughRuns() bool { return s.Ran > 1 || s.Ran == 1 && s.OneSeedCounts }
-
 // WhyEndedEarly is the reason EndedEarly in words.
 const WhyEndedEarly = "a known failure has ended every seed early, so no run was checked to its end; fix that failure, or keep some seeds from reaching it"
-
-// WhyVacuous says in one line why runs without a violation prove nothing; "" if they prove something.
-func (s *Sweep) WhyVacuous() string {
-	c := &s.Coverage
-	switch {
-	case s.Failed || s.Expected || !s.enoughRuns():
-		return ""
-	case s.Checker && c.Operations == 0:
-		return fmt.Sprintf("no operation was recorded in %s, so the checker had nothing to check; %s",
-			phrase.Count(c.Runs, "run", "runs"), advice.RecordOperations.For(c.Audience))
-	}
-	return c.Vacuous()
-}
-
-// VacuousAdvice is what the author of a test can do about WhyVacuous, in lines that each begin with a line break.
-func (s *Sweep) VacuousAdvice() (text string) {
-	if s.Totals == nil || s.WhyVacuous() == "" || s.Coverage.Vacuous() == "" {
-		return ""
-	}
-	if s.Totals.Work > 0 {
-		text = advice.AwaitSlowStart.After("\n", s.Coverage.Audience)
-	}
-	return text + advice.AllowNoSuccess.After("\n", s.Coverage.Audience)
-}

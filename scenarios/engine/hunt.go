@@ -55,6 +55,7 @@ type Hunt struct {
 	Simctl hunt.Options // it is not part of the API
 
 	baseline *hunt.Baseline // of a test, after Prepare
+	deciding bool           // its seeds are those that decide the doubts of another hunt
 }
 
 // outcome is what the hunt keeps of one run.
@@ -83,7 +84,10 @@ type outcome struct {
 // arguments are wrong, or that the process with the scenario cannot run its plans.
 func (h *Hunt) Run(ctx context.Context) (*HuntReport, error) {
 	rep, err := h.sweep(ctx)
-	if err != nil || len(rep.Failures) == 0 || !h.mayNeedNoFault(rep.Failures[0]) {
+	if err == nil && len(rep.Failures) == 0 {
+		return rep, h.decide(ctx, rep)
+	}
+	if err != nil || !h.mayNeedNoFault(rep.Failures[0]) {
 		return rep, err
 	}
 	if h.hasMatrix() { // that run can take minutes
@@ -131,7 +135,8 @@ func (h *Hunt) sweep(ctx context.Context) (*HuntReport, error) {
 		rep.Measures[i].settle()
 	}
 	c.update()
-	c.session.AddWarnings(&rep.Coverage)
+	c.session.AddDoubts(&rep.Coverage)
+	rep.final = h.OtherBuild
 	rep.listCauses()
 	rep.Covered = "none"
 	if rep.Ran > 0 {
@@ -201,7 +206,7 @@ func (c *chase) knownWitnesses(seed uint64) *witness.Record {
 	if first <= c.hunt.Simctl.Shard.Step() {
 		first = 1
 	}
-	if !witness.Examines(first, seed) {
+	if !witness.Examines(first, seed) && !c.hunt.deciding {
 		return nil
 	}
 	c.loop.Lock()

@@ -8,6 +8,7 @@ import (
 	"distsim/faults/shrink"
 	"distsim/internal/advice"
 	"distsim/internal/checking/lookahead"
+	"distsim/internal/doubt"
 	"distsim/internal/hunt"
 	"distsim/internal/planning/matrix"
 	"distsim/sim/run"
@@ -47,6 +48,8 @@ type HuntReport struct {
 
 	Known []KnownCause `json:"known,omitempty"` // one for each of Hunt.Known
 
+	Doubts doubt.Verdict `json:"doubts,omitzero"` // only for the JSON of simctl; its type is not part of the API
+
 	// Of the undecided runs, those that a larger budget may decide, and the first seeds of those. A few do not make the
 	// hunt inconclusive.
 	OutOfBudget      uint64   `json:"out_of_budget,omitempty"`
@@ -57,6 +60,10 @@ type HuntReport struct {
 	Test *hunt.Totals `json:"test,omitempty"` // only for the JSON of simctl test; its type is not part of the API
 
 	Shards hunt.ShardRuns `json:"shards,omitempty"` // if it has only some shards' seeds; its type is not part of the API
+
+	proven, more doubt.List // see hunt.Sweep
+	final        bool       // likewise
+	guests       bool       // likewise
 
 	known   hunt.Known
 	promise Promise
@@ -109,6 +116,7 @@ type Small struct {
 // enter adds the outcome of the next seed, except for its failure.
 func (r *HuntReport) enter(o outcome) {
 	r.Ran++
+	r.guests = r.guests || o.work > 0
 	r.Events += o.report.Events
 	r.VirtualNS += o.report.VirtualNS
 	for _, p := range o.report.Properties {
@@ -157,7 +165,8 @@ func (r *HuntReport) addUndecided(other *HuntReport) {
 
 // Internals is for simctl, and not part of the API.
 func (r *HuntReport) Internals() hunt.ReportInternals[HuntReport] {
-	return hunt.ReportInternals[HuntReport]{Add: r.addCounts, Sweep: r.sweep, Groups: r.groups, ListCauses: r.listCauses}
+	return hunt.ReportInternals[HuntReport]{Add: r.addCounts, Sweep: r.sweep, Groups: r.groups, ListCauses: r.listCauses,
+		Restore: r.restore, JudgeDoubts: r.judgeDoubts}
 }
 
 // addCounts adds the counts and the coverage of a report on other seeds. It leaves the lists of runs, the known causes and the
@@ -215,13 +224,6 @@ func (o outcome) as(p PropertyReport) Failure {
 	return Failure{Seed: o.seed, Property: p.Name, Detail: p.Detail, Plan: o.plan, Report: o.report, Replay: o.replay}
 }
 
-// Vacuous says why a hunt of several seeds that found no violation proves nothing: it has a checker,
-// and no operation succeeded. Otherwise it returns "".
-func (r *HuntReport) Vacuous() string {
-	sweep := r.sweep()
-	return sweep.WhyVacuous() + sweep.VacuousAdvice()
-}
-
 // Exit is the exit code a hunt deserves.
 func (r *HuntReport) Exit() int { return r.sweep().Verdict().Exit() }
 
@@ -232,14 +234,15 @@ func (r *HuntReport) sweep() *hunt.Sweep {
 		Failed: len(r.Failures) > 0, Expected: r.Declared > 0, Missing: r.Missing > 0,
 		Undecided: r.undecideds(), Plans: r.Plans, Tallies: r.known,
 		Stuck: len(r.Stuck) > 0, Setback: r.Setback != nil, Interrupted: r.Interrupted,
+		Proven: r.proven, More: r.more, Final: r.final, Guests: r.guests, Replay: r.To != nil && *r.To == r.From,
 	}
 	s.IdleShard = len(r.Shards) == 1 && r.To != nil && r.From > *r.To
 	expects := r.promise == SometimesFails || slices.ContainsFunc(r.Shards, func(x hunt.ShardRun) bool { return x.Expects })
 	s.Unseen = expects && r.Declared == 0 && r.Ran > 0
 	s.Known = slices.ContainsFunc(r.Known, func(k KnownCause) bool { return k.Count > 0 })
 	if r.Test != nil {
-		replay := r.To != nil && *r.To == r.From
-		s.OneSeedCounts = r.Test.WithoutFaults || !replay && !r.Interrupted
+		s.Calm = r.Test.WithoutFaults || r.Test.NoFaults
+		s.Replay = (s.Replay || r.Interrupted) && !s.Calm
 		s.Checker, s.Plans = r.Coverage.NeedsSuccess, r.Test.Plans
 		s.Coverage.Audience = advice.Compose // a stored coverage lacks it
 	}

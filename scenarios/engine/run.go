@@ -8,6 +8,7 @@ import (
 	"distsim/faults"
 	"distsim/internal/checking/lookahead"
 	"distsim/internal/checking/witness"
+	"distsim/internal/doubt"
 	"distsim/internal/evidence"
 	"distsim/internal/failure/cause"
 	"distsim/internal/planning/matrix"
@@ -90,6 +91,7 @@ func (s *Scenario) resultIn(w *sim.World, plan faults.Plan, opt Options) (*run.R
 
 // execute runs a plan here or elsewhere. Of opt, it reads only how a hunt generates faults.
 func (s *Scenario) execute(plan faults.Plan, o run.Options, opt Options) (*run.Result, error) {
+	o.Accept = s.accepted
 	plan.Scenario, o.Budget, o.Hang = s.Name, s.Budget, s.Hang
 	if s.Elsewhere != nil {
 		return s.Elsewhere(plan, o)
@@ -131,7 +133,13 @@ func (s *Scenario) System(given []faults.Param) (*run.System, []faults.Param, er
 		Operations: s.Operations, NeverChosen: s.NeverChosen,
 		Accepts: func(plan *faults.Plan) error { return s.checkOperations(plan, values) },
 		Model:   decl.Model, MinChaos: decl.Least, Chaos: decl.Chaos, Quiet: decl.Quiet, Marks: decl.Marks, Demand: decl.Demand,
-		AllowNoSuccess: decl.AllowNoSuccess, Outages: decl.Outages, Settle: decl.Settle,
+		Accept: decl.Accept, Outages: decl.Outages, Settle: decl.Settle,
+	}
+	if err := system.Accept.Check(); err != nil {
+		return nil, nil, fmt.Errorf("scenario %s: Declaration.Accept: %w", s.Name, err)
+	}
+	if decl.AllowNoSuccess {
+		system.Accept = system.Accept.With(doubt.OfAllowNoSuccess()...)
 	}
 	if live := decl.Live; live != nil {
 		system.Progress = &run.Progress{Core: live.Core, Bound: live.Bound, Why: live.Why, Partial: live.Partial, Cuts: live.Cuts}

@@ -13,6 +13,7 @@ import (
 
 	"distsim/checker"
 	"distsim/faults"
+	"distsim/internal/doubt"
 	"distsim/internal/hunt"
 	"distsim/sim"
 	"distsim/sim/history"
@@ -25,6 +26,8 @@ import (
 // Scenario is a named, parameterised set-up. Name, Declare, Config and Build are needed; the
 // rest may be left out.
 type Scenario struct {
+	accepted doubt.Accepted // by the user of a hunt
+
 	Name     string
 	Shows    string   // one line: what a run lets you see
 	Problems []string // of Problems(): the ones it demonstrates, broken or fixed
@@ -172,11 +175,14 @@ type Declaration struct {
 	// Outages makes some runs of a hunt lose one type of message for longer than any timeout; nil: none.
 	Outages *run.Outages
 
-	// Demand is what a hunt must have exercised; one that has not fails.
+	// Demand is what a hunt must have exercised; one that has not is inconclusive.
 	Demand []run.Demand
 
+	// Accept names the doubts that do not keep a hunt from passing; see docs/testing.md#doubts.
+	Accept []string
+
 	// AllowNoSuccess lets the runs of a hunt pass although no operation succeeds in any of them, as in a
-	// staged run whose only write is never acknowledged.
+	// staged run whose only write is never acknowledged. It accepts the same doubts as simtest.Config.AllowNoSuccess.
 	AllowNoSuccess bool
 }
 

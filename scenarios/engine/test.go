@@ -74,7 +74,7 @@ func (h *Hunt) Prepare(ctx context.Context, label string, o hunt.Options) (*Hunt
 	if bare == nil || h.baseline.Ends(bare.sweep()) {
 		return bare, err
 	}
-	o.Notef("warning: %s fails without any fault; omit --keep-going to see why", label)
+	o.Notef("note: %s fails without any fault; omit --keep-going to see why", label)
 	return nil, nil
 }
 
@@ -143,8 +143,8 @@ func (h *Hunt) Conclude(rep *HuntReport) hunt.Reason {
 	if rep.Test != nil || len(rep.Shards) > 0 {
 		rep.Version = testReportVersion
 	}
+	rep.judgeDoubts()
 	if rep.Test != nil {
-		rep.Test.Vacuous = rep.Vacuous()
 		h.Scenario.test().Summarize(sweep)
 	}
 	return sweep.Verdict()

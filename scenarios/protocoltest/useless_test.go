@@ -1,6 +1,7 @@
 package protocoltest_test
 
 import (
+	"fmt"
 	"maps"
 	"os"
 	"os/exec"
@@ -20,7 +21,7 @@ import (
 	"distsim/sim/simtest"
 )
 
-// The law of this file is that no useless system gets a clean pass from a kit, and no correct one a warning.
+// The law of this file is that no useless system gets a clean pass from a kit, and no correct one a doubt.
 
 // A filter says whether an operation of a client reaches a correct system. The others get no answer.
 type filter func(p *sim.Proc, kind string) bool
@@ -48,8 +49,7 @@ type kitRow struct {
 
 const (
 	saysRaces = `not tested(.*\n)*.*races between clients`
-	saysNever = `warning(.*\n)*.*operations that never succeeded: .*`
-	saysIdle  = `\n(.*\n)*.*properties that no run exercised: .*`
+	saysNever = `(?s)Reason: no %s succeeded.*: INCONCLUSIVE.*\nFAIL\n`
 )
 
 var (
@@ -82,8 +82,8 @@ var kits = map[string]kitRow{
 		}
 		return s
 	}, map[string]string{"refuses-everything": "audit", "refuses-reads": "audit"}, map[string]string{
-		"refuses-writes":    saysNever + "insert.*" + saysIdle + "no-lost-write, no-resurrection",
-		"refuses-removals":  saysNever + "remove.*" + saysIdle + "no-resurrection",
+		"refuses-writes":    fmt.Sprintf(saysNever, "insert"),
+		"refuses-removals":  fmt.Sprintf(saysNever, "remove"),
 		"serves-one-client": saysRaces,
 	}},
 	"TwoPhaseCommit": {func(f filter) kit {
@@ -104,15 +104,12 @@ var kits = map[string]kitRow{
 		l.Client = func(p *sim.Proc) protocoltest.LockClient { return filteredLock{myLock.Client(p), p, f} }
 		return l
 	}, map[string]string{"refuses-everything": "audit", "serves-one-client": "serves-clients"}, map[string]string{
-		"refuses-removals": saysNever + "release",
+		"refuses-removals": fmt.Sprintf(saysNever, "release"),
 	}},
 }
 
-var kitsOutsideTheLaw = map[string]string{
-	"GuestRaft":           "it needs real programs, and has the checker of Raft",
-	"GuestLock":           "it needs real programs, and has the checker of Lock",
-	"GuestTwoPhaseCommit": "it needs real programs, and has the checker of TwoPhaseCommit",
-}
+// lawOfGuests has the same law for the kits that need real programs.
+const lawOfGuests = "../internal/guestkits/useless_test.go"
 
 type storeCall = func(p *sim.Proc, to sim.NodeID, id history.ID, op ops.Op) (ops.Result, bool)
 
@@ -171,7 +168,7 @@ func TestNoUselessSystemPassesAKit(t *testing.T) {
 		return
 	}
 	testlevel.Costly(t)
-	doubt := regexp.MustCompile(`FAIL|warning|no run exercised|races between|survives a restart|never succeeded`)
+	doubt := regexp.MustCompile(`FAIL|note  |no run exercised|races between|survives a restart|never succeeded`)
 	for name, row := range kits {
 		for _, system := range append(slices.Sorted(maps.Keys(row.says)), "correct") {
 			t.Run(name+"/"+system, func(t *testing.T) {
@@ -214,10 +211,14 @@ func TestEveryKitIsInTheLaw(t *testing.T) {
 			shipped = append(shipped, match[1])
 		}
 	}
-	listed := slices.AppendSeq(slices.Collect(maps.Keys(kits)), maps.Keys(kitsOutsideTheLaw))
+	listed := slices.Collect(maps.Keys(kits))
+	source, _ := os.ReadFile(lawOfGuests) // likewise
+	for _, match := range regexp.MustCompile(`"(Guest\w+)/refuses-everything"`).FindAllSubmatch(source, -1) {
+		listed = append(listed, string(match[1]))
+	}
 	slices.Sort(shipped)
 	slices.Sort(listed)
 	if !slices.Equal(shipped, listed) {
-		t.Errorf("the kits are %v, but the law has %v; give each a row, or an exemption with a reason", shipped, listed)
+		t.Errorf("the kits are %v, but the law has %v; give each a row", shipped, listed)
 	}
 }

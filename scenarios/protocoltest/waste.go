@@ -4,17 +4,12 @@ import (
 	"slices"
 	"time"
 
+	"distsim/internal/doubt"
 	"distsim/internal/kernel/startup"
 	"distsim/sim"
 )
 
-// This file warns of behavior that is usually a bug, although a correct design may have it.
-
-func warn(w *sim.World, text string) {
-	if state := w.Internals().State(); !slices.Contains(state.Warnings, text) {
-		state.Warnings = append(state.Warnings, text)
-	}
-}
+// This file raises doubts about behavior that is usually a bug, although a correct design may have it.
 
 // An idle log has stopped growing after restingTimeouts without a new entry. It never stops if it still grows after growingTimeouts.
 const (
@@ -31,7 +26,8 @@ func (g *raftGroup) watchIdleLog(w *sim.World) {
 			from, grew, highest = min(from, w.Now()), w.Now(), g.committed
 		}
 		if grew-from > growingTimeouts*timeout {
-			warn(w, "the log keeps growing although no client sends a request; unless the leader is meant to append entries periodically, check what it does after a commit")
+			w.Internals().State().Doubts.Add(doubt.New(doubt.Waste, "check what the leader does after a commit",
+				"the log keeps growing although no client sends a request"))
 			return false
 		}
 		return w.Now()-grew < restingTimeouts*timeout
@@ -65,7 +61,8 @@ func (f *firstCallWatch) begin(client sim.NodeID) (end func(outcome TxState)) {
 		}
 		f.unanswered++
 		if f.unanswered == unansweredCalls {
-			warn(w, "the first Call of each transaction returns Unknown, even without faults; unless clients are meant to poll, let the coordinator reply when it decides")
+			w.Internals().State().Doubts.Add(doubt.New(doubt.Waste, "let the coordinator reply when it decides",
+				"the first Call of each transaction returns Unknown, even without faults"))
 		}
 	}
 }

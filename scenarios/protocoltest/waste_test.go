@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"distsim/faults"
+	"distsim/internal/doubt"
 	"distsim/internal/semantics"
 	"distsim/sim"
 	"distsim/sim/simtest"
@@ -25,11 +26,11 @@ func answersOnlyRetries(server sim.Node, _ *sim.Env, m sim.Message) sim.Message 
 	return m
 }
 
-func TestWasteGetsAWarningAndPasses(t *testing.T) {
+func TestWasteIsASignOfABug(t *testing.T) {
 	const watchesIdleLog = 28 // one seed in 16 does
 	for _, c := range []struct {
 		wasteful, correct adapter
-		warning           string
+		text              string
 	}{
 		{tamperedRaft(appendsAfterEachCommit), myRaft, "the log keeps growing"},
 		{tamperedBank(answersOnlyRetries), myBank, "the first Call of each transaction"},
@@ -39,9 +40,9 @@ func TestWasteGetsAWarningAndPasses(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			warnings := fmt.Sprint(o.Result.Coverage.Warnings)
-			if want := i == 0; o.Failed() || strings.Contains(warnings, c.warning) != want {
-				t.Errorf("got %v and the warnings %s; want a pass, with %q: %t", o.Findings, warnings, c.warning, want)
+			standing := doubt.Judge(o.Result.Coverage.Doubts, nil, nil).Standing
+			if want := i == 0; o.Failed() || standing.Has(doubt.Waste) != want || strings.Contains(fmt.Sprint(standing), c.text) != want {
+				t.Errorf("got %v and the doubts %v; want no violation, with %q: %t", o.Findings, standing, c.text, want)
 			}
 		}
 	}

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/doubt"
 	"distsim/sim"
 	"distsim/sim/guest"
 )
@@ -121,8 +122,8 @@ func TestLongPollingIsNamedAndThrottled(t *testing.T) {
 		t.Errorf("a long loop prints %q", got)
 	}
 	m := long.Internals().Guest(uint32(sim.Client(1)))
-	if m.Loop.Line != line || !strings.Contains(m.Loop.Stack, "pollFlag") || len(m.Warnings) != 1 {
-		t.Errorf("loop %+v, warnings %q", m.Loop, m.Warnings)
+	if m.Loop.Line != line || !strings.Contains(m.Loop.Stack, "pollFlag") || !m.Doubts.Has(doubt.BusyLoop) {
+		t.Errorf("loop %+v, doubts %v", m.Loop, m.Doubts)
 	}
 	if steps, late := count(long, sim.KindTimer), time.Duration(long.Now())-30*time.Second; steps > 2000 || late > 60*time.Millisecond {
 		t.Errorf("%d steps, and it ends %v late", steps, late)
@@ -138,11 +139,11 @@ func logPanic(request int) {
 	panic(fmt.Sprint("request ", request)) // @handler
 }
 
-func TestRecoveredPanicIsOneWarning(t *testing.T) {
-	got := runAlone(t, 1, named, "recover twice").Internals().Guest(uint32(sim.Client(1))).Warnings
+func TestRecoveredPanicIsOneDoubt(t *testing.T) {
+	got := runAlone(t, 1, named, "recover twice").Internals().Guest(uint32(sim.Client(1))).Doubts
 	want := withMarkedLines(t, "calls_test.go", "c1 had a panic in an HTTP handler at @handler, which net/http recovered: request 1")
-	if len(got) != 1 || got[0] != want {
-		t.Errorf("got the warnings %q, want %q", got, want)
+	if len(got) != 1 || got[0].Text+got[0].Detail != want || got[0].Name != doubt.Exception {
+		t.Errorf("got the doubts %v, want %q", got, want)
 	}
 }
 

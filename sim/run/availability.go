@@ -38,20 +38,10 @@ func (t *attempt) neverServedAgain() bool {
 	})
 }
 
-// outages counts the runs that never served again. From one in ten, it is a warning.
-func (c *Coverage) outages() (label string, lines []string) {
-	n := c.NeverServedAgain
-	if n == 0 || c.Runs == 1 || c.Vacuous() != "" {
-		return "", nil
+// outages counts the runs that never served again.
+func (c *Coverage) outages() []string {
+	if _, vacuous := c.Vacuous(); vacuous || c.NeverServedAgain == 0 || c.Runs == 1 {
+		return nil
 	}
-	text := fmt.Sprintf("%s of %s never served again after a fault", phrase.Thousands(n), counted(c.Runs, "run", "runs"))
-	if n < 3 || 10*n < c.Runs {
-		return "outages", []string{text}
-	}
-	return "warning", []string{
-		text + ", so they tested little",
-		"if servers recover their state from their peers, call Recovering in their View, so that crashes spare a majority",
-		"if the service is meant to stop, as when it runs out of something, set AllowNoSuccess",
-		"otherwise let the clients try for longer, and add a liveness check to see whether the system is stuck",
-	}
+	return []string{fmt.Sprintf("%s of %s never served again after a fault", phrase.Thousands(c.NeverServedAgain), counted(c.Runs, "run", "runs"))}
 }

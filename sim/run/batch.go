@@ -87,7 +87,7 @@ func (t *Trial) addMatrix(r *Result) {
 	if t.stopped || t.last.batch.stopped {
 		r.Coverage.Partial = []uint64{t.plan.Seed}
 	}
-	r.Coverage.tolerate(t.warnings...)
+	r.Coverage.tolerate(t.tolerated...)
 	for _, other := range t.others {
 		more := other.last.sumUp()
 		r.Coverage.addWithinSeed(more.Coverage)

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"distsim/checker"
+	"distsim/internal/doubt"
 	"distsim/sim/history"
 	"distsim/sim/run"
 )
@@ -31,10 +32,10 @@ func TestBudgetOfARun(t *testing.T) {
 	}
 }
 
-func TestARunHasTheWorkAndWarningsOfItsCheckers(t *testing.T) {
+func TestARunHasTheWorkAndDoubtsOfItsCheckers(t *testing.T) {
 	for steps, want := range map[int64]uint64{100: 0, 4320: 1000} {
 		result := checker.Result{Property: "linearizable", Verdict: checker.Holds, Checked: 10}
-		result.Evidence.Work, result.Evidence.Warning = steps, "the model is blind"
+		result.Evidence.Work, result.Evidence.Doubt = steps, &doubt.Doubt{Name: doubt.UnsoundModel, Text: "the model is blind"}
 		s := counting()
 		build := s.Build
 		s.Build = func(setup *run.Setup) {
@@ -45,8 +46,8 @@ func TestARunHasTheWorkAndWarningsOfItsCheckers(t *testing.T) {
 		if got := r.Work() - r.Trace.Len; got != 2*want {
 			t.Errorf("twice %d steps cost %d records, want %d", steps, got, 2*want)
 		}
-		if got := r.Coverage.Warnings; len(got) != 1 || got[0] != (run.Counted{Text: "the model is blind", Times: 1}) {
-			t.Errorf("warnings: got %v, want the checker's, once", got)
+		if got := r.Coverage.Doubts; len(got) != 1 || got[0].Text != "the model is blind" || got[0].Runs != 1 {
+			t.Errorf("doubts: got %v, want the checker's, once", got)
 		}
 	}
 }

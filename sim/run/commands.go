@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"distsim/internal/doubt"
 	"distsim/internal/guests/container"
 	"distsim/internal/guests/guesttrace"
 	"distsim/internal/kernel/startup"
@@ -112,14 +113,12 @@ func (m Mark) command() (name string, ok bool) {
 	return name, ok && strings.Contains(name, "/")
 }
 
-// neverAsserted says why runs prove nothing that have only assertions to check; "" if one was evaluated, or none was meant to be.
-func (c *Coverage) neverAsserted() string {
+// neverAsserted is the doubt about runs that have only assertions to check, and have evaluated none.
+func (c *Coverage) neverAsserted() (_ doubt.Doubt, found bool) {
 	reached := func(name string) bool {
 		return slices.ContainsFunc(c.Marks, func(m Mark) bool { return m.Name == name && m.Times > 0 })
 	}
-	if !reached(container.UsesSDK) || reached(container.Asserted) {
-		return ""
-	}
-	return fmt.Sprintf("a service uses the Antithesis SDK, but no assertion was evaluated in %s; "+
-		"make sure that one is reached, or turn the SDK off with an empty ANTITHESIS_SDK_LOCAL_OUTPUT", plural(c.Runs, "run"))
+	d := doubt.New(doubt.NoOperations, "make sure that an assertion is reached, or turn the SDK off with an empty ANTITHESIS_SDK_LOCAL_OUTPUT",
+		"a service uses the Antithesis SDK, but no assertion was evaluated")
+	return d.With(" in %s", plural(c.Runs, "run")), reached(container.UsesSDK) && !reached(container.Asserted)
 }

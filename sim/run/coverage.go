@@ -9,6 +9,7 @@ import (
 	"distsim/faults"
 	"distsim/internal/advice"
 	"distsim/internal/checking/witness"
+	"distsim/internal/doubt"
 	"distsim/internal/evidence"
 	"distsim/internal/guests"
 	"distsim/internal/guests/container"
@@ -35,11 +36,18 @@ type Coverage struct {
 	// has succeeded, not even one that met no fault.
 	NeverServedAgain int `json:"never_served_again,omitempty"`
 
-	// Only runs with guests have these, apart from warnings.
+	// Doubts are those that single runs have raised, and Accepted the names that the test accepts. Their JSON is stable,
+	// but their types are not part of the API.
+	Doubts   doubt.List     `json:"doubts,omitempty"`
+	Accepted doubt.Accepted `json:"accepted,omitempty"`
+
+	// Unnamed are the doubts in the stored results of releases up to 0.10.0, with the number of runs.
+	Unnamed []Counted `json:"warnings,omitempty"`
+
+	// Only runs with guests have these.
 	Errors   []Counted  `json:"errors,omitempty"`   // of the operations of guest.Do
 	Unserved []Unserved `json:"unserved,omitempty"` // by client
-	Warnings []Counted  `json:"warnings,omitempty"` // with the number of runs
-	Caveats  []Counted  `json:"caveats,omitempty"`  // how the runs differ from those under Docker; likewise
+	Caveats  []Counted  `json:"caveats,omitempty"`  // how the runs differ from those under Docker, with the number of runs
 	Starved  int        `json:"starved,omitempty"`  // runs in which operations began during the fault phase, and none succeeded before its end
 
 	Unchecked []Counted `json:"unchecked,omitempty"` // what invariants could not see of guests, with the number of runs
@@ -86,17 +94,11 @@ type Mark struct {
 func (t *attempt) coverage(h []history.Op) *Coverage {
 	n := history.Count(h)
 	c := &Coverage{Runs: 1, Operations: len(h), Outcomes: &Outcomes{n.OK, n.Failed, n.Unknown}, Audience: t.settings.Audience}
-	c.NeedsSuccess = !t.system.AllowNoSuccess && (t.setup.Judge != nil || len(h) > 0)
+	c.NeedsSuccess = !t.accepts(doubt.NoSuccess) && (t.setup.Judge != nil || len(h) > 0)
 	c.ofGuests(t.world, h, t.result.Auditor, t.result.SetupClient)
-	for _, text := range slices.Concat(t.monitor.watch.Warnings, t.world.Internals().State().Warnings) {
-		c.warn(Counted{text, 1})
-	}
 	c.Episodes = len(t.checks.Episodes)
 	if name := t.world.Internals().State().RecipeName; name != "" {
 		c.Recipes = []Counted{{name, 1}}
-	}
-	if t.checks.Worn || t.once {
-		c.warn(Counted{"the clients fail even without faults once they have run often or long enough, so recovery was checked only in part", 1})
 	}
 	t.coverStart(c, h)
 	c.ofRestarts(t.world, t.plan.Start)
@@ -251,10 +253,12 @@ func (c *Coverage) Add(other *Coverage) {
 	count(&c.Errors, other.Errors...)
 	count(&c.Recipes, other.Recipes...)
 	c.unserved(other.Unserved...)
-	c.warn(other.Warnings...)
+	c.Doubts.Add(other.Doubts...)
+	c.Accepted = c.Accepted.With(other.Accepted...)
+	countTexts(&c.Unnamed, other.Unnamed...)
 	c.tolerate(other.Tolerated...)
-	countWarnings(&c.Unchecked, other.Unchecked...)
-	countWarnings(&c.Caveats, other.Caveats...)
+	countTexts(&c.Unchecked, other.Unchecked...)
+	countTexts(&c.Caveats, other.Caveats...)
 	c.addFaults(other.Faults)
 	for i := range other.Marks {
 		x := &other.Marks[i]
@@ -273,10 +277,15 @@ func (c *Coverage) addFaults(all []faults.Tally) {
 	}
 }
 
-// addWithinSeed adds the faults and the new warnings of another run of the same seed.
+// addWithinSeed adds the faults, the doubts and the tolerated failures of another run of the same seed.
 func (c *Coverage) addWithinSeed(other *Coverage) {
 	c.addFaults(other.Faults)
 	c.Episodes += other.Episodes
+	for _, d := range other.Doubts {
+		if _, known := c.Doubts.Find(d); !known && d.Name.Kind().Basis != doubt.Absence {
+			c.Doubts.Add(d)
+		}
+	}
 	for _, x := range other.Tolerated {
 		if !slices.ContainsFunc(c.Tolerated, func(known Tolerated) bool { return known.Cause == x.Cause }) {
 			c.tolerate(x)

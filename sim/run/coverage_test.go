@@ -1,13 +1,14 @@
 package run
 
 import (
+	"encoding/json"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"distsim/faults"
-	"distsim/internal/guests"
+	"distsim/internal/doubt"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
@@ -105,14 +106,14 @@ func TestCoverage(t *testing.T) {
 	}
 }
 
-func TestPanicsOfOneLineAreOneWarning(t *testing.T) {
-	var all Coverage
-	for _, w := range []string{"a.go:1" + guests.Recovered + "y", "a.go:1" + guests.Recovered + "x", "a.go:2" + guests.Recovered + "x"} {
-		all.Add(&Coverage{Runs: 1, Warnings: []Counted{{w, 1}}})
+func TestStoredWarningsAreNotes(t *testing.T) {
+	var stored, all Coverage
+	if err := json.Unmarshal([]byte(`{"runs": 2, "warnings": [{"text": "n1 has a busy loop", "times": 2}]}`), &stored); err != nil {
+		t.Fatal(err)
 	}
-	want := []Counted{{"a.go:1" + guests.Recovered + "x", 2}, {"a.go:2" + guests.Recovered + "x", 1}}
-	if !slices.Equal(all.Warnings, want) {
-		t.Errorf("got %v, want %v", all.Warnings, want)
+	all.Add(&stored)
+	if got, want := all.Remarks(), (doubt.List{{Name: doubt.Note, Text: "n1 has a busy loop"}}); !slices.Equal(got, want) {
+		t.Errorf("got %v, want %v", got, want)
 	}
 }
 

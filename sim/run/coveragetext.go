@@ -49,9 +49,6 @@ func (c *Coverage) Lines() []string {
 	add("faults", cmp.Or(c.FaultSummary(), "none"))
 	add("", c.wasted()...)
 	add("", c.idleKinds()...)
-	if n := sum(c.Faults, anyKind).NoView; n > 0 {
-		add("warning", fmt.Sprintf("no server has a View method, so %s aimed at a leader, candidate or follower had no target; add a View with a field \"role\"", plural(n, "fault")))
-	}
 	if c.Operations > 0 {
 		add("operations", c.operations())
 	}
@@ -69,27 +66,40 @@ func (c *Coverage) Lines() []string {
 	}
 	add("settling", c.Settled.lines(c.Audience)...)
 	add("settling", c.Watched.restartLines()...)
-	add("late", c.Late.lines(c.Runs, c.Audience)...)
+	add("late", c.LateLines()...)
 	add("commands", c.commandLines()...)
 	if probes := c.unreached(); len(probes) > 0 {
 		add("probes", "never reached: "+strings.Join(probes, ", "))
 	}
-	label, outages := c.outages()
-	add(label, outages...)
-	for _, doubt := range c.doubts() {
-		add("warning", doubt)
-	}
+	add("outages", c.outages()...)
 	for _, x := range c.Tolerated {
-		add("warning", x.lines(c.Runs)...)
+		add("tolerated", x.lines(c.Runs)...)
 	}
 	for _, caveat := range c.Caveats {
 		add("caveat", caveat.Text)
 	}
-	if calls := c.unsupported(); len(calls) > 0 {
-		add("warning", "guests made system calls that are not simulated, and failed: "+strings.Join(calls, ", "))
+	return lines
+}
+
+// Cautions are what the reader of a single run must know even without its statistics, each after a label and a colon.
+func (c *Coverage) Cautions() (lines []string) {
+	for _, text := range c.LateLines() {
+		lines = append(lines, "late: "+text)
+	}
+	for _, d := range c.Remarks() {
+		lines = append(lines, "note: "+d.String())
+	}
+	for _, x := range c.Tolerated {
+		lines = append(lines, "tolerated: "+x.Text)
+	}
+	for _, x := range c.Caveats {
+		lines = append(lines, "caveat: "+x.Text)
 	}
 	return lines
 }
+
+// LateLines are those about work that has ended only in the extra time.
+func (c *Coverage) LateLines() []string { return c.Late.lines(c.Runs, c.Audience) }
 
 // unsupported lists the system calls that were refused to guests.
 func (c *Coverage) unsupported() (calls []string) {

@@ -14,7 +14,7 @@ import (
 //
 //	[]run.Demand{{During: "crash"}, {Overlap: true}, {Mark: "snapshot installed"}}
 //
-// It is judged once so many runs are over: if none of them has met it, the test or hunt fails.
+// It is judged once so many runs are over: if none of them has met it, the test or hunt is inconclusive.
 // Fewer runs cannot tell, and only say so.
 type Demand struct {
 	Strikes faults.Kind // a fault of this kind has had an effect

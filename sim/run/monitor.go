@@ -48,7 +48,7 @@ func (t *attempt) beginMonitor() {
 	t.world.Internals().Monitor(m)
 }
 
-// judgesMessages reports whether a shared message that changes is a violation in this run, and no mere warning.
+// judgesMessages reports whether a shared message that changes is a violation in this run, and no mere doubt.
 func (t *attempt) judgesMessages() bool {
 	e := t.plan.Expect
 	recorded := e != nil && slices.ContainsFunc(e.Properties, func(p faults.Property) bool { return p.Name == frozenProperty })

@@ -1,10 +1,10 @@
 package run
 
 import (
-	"cmp"
 	"fmt"
 
 	"distsim/internal/advice"
+	"distsim/internal/doubt"
 )
 
 // Outcomes counts operations by how they ended.
@@ -34,21 +34,27 @@ func sumOutcomes(a, b *Coverage) *Outcomes {
 	return &sum
 }
 
-// Vacuous says why the runs prove nothing: no operation succeeded in any of them, or none of one client that is
-// a guest, and a history without a result satisfies every model. Otherwise it returns "", also for a system
-// without operations, whose checker may look at the world instead. The services of a Compose file without a checker must
-// also evaluate an assertion, if they use the Antithesis SDK.
-func (c *Coverage) Vacuous() string {
+// Vacuous is the doubt about runs that prove nothing: no operation succeeded in any of them, or none of one client that is
+// a guest, and a history without a result satisfies every model. A system without operations has none, since its checker
+// may look at the world instead. The services of a Compose file without a checker must also evaluate an assertion, if they
+// use the Antithesis SDK.
+func (c *Coverage) Vacuous() (_ doubt.Doubt, found bool) {
 	switch {
 	case !c.NeedsSuccess || c.Operations == 0 || c.Outcomes == nil || c.abandoned:
-		return ""
+		return doubt.Doubt{}, false
 	case c.Outcomes.OK > 0:
-		return cmp.Or(c.neverServed(), c.neverAsserted())
+		if d, found := c.neverServed(); found {
+			return d, true
+		}
+		return c.neverAsserted()
 	}
-	remedy := c.mainError(c.Errors)
-	if remedy == "" && !c.explained {
-		remedy = advice.RecordSuccess.After("; ", c.Audience)
+	d := doubt.New(doubt.NoSuccess, advice.RecordSuccess.For(c.Audience), "no operation succeeded")
+	if len(c.Errors) > 0 {
+		d.Remedy = advice.AwaitSlowStart.For(c.Audience)
 	}
-	return fmt.Sprintf("no operation succeeded in %s (%d failed, %d unknown)%s%s",
-		plural(c.Runs, "run"), c.Outcomes.Failed, c.Outcomes.Unknown, advice.CheckerIdle.After(", ", c.Audience), remedy)
+	if c.explained {
+		d.Remedy = ""
+	}
+	return d.With(" in %s (%d failed, %d unknown)%s%s",
+		plural(c.Runs, "run"), c.Outcomes.Failed, c.Outcomes.Unknown, advice.CheckerIdle.After(", ", c.Audience), c.mainError(c.Errors)), true
 }

@@ -19,7 +19,7 @@ type Unsteady struct {
 
 	Property string // the one that is violated, such as DeterministicProperty
 
-	warnings string // of the second run, which may name the cause
+	doubts string // of the second run, which may name the cause
 }
 
 func diverged(d sim.Divergence, likely string) *Unsteady {
@@ -35,8 +35,8 @@ func (u *Unsteady) String() string {
 	if u.Likely == inGuests {
 		return text
 	}
-	if u.warnings != "" {
-		return text + "\n  " + u.warnings
+	if u.doubts != "" {
+		return text + "\n  " + u.doubts
 	}
 	return text + "; simlint finds most of these in the sources"
 }
@@ -58,7 +58,7 @@ func Retrace(first *Result, again func(Options) (*Result, error), closely bool) 
 	}
 	u, err := compareRuns(first, second, again, closely)
 	if u != nil {
-		u.warnings = strings.Join(second.mistakes.Warnings, "\n  ")
+		u.doubts = strings.Join(second.mistakes.Doubts.Strings(), "\n  ")
 	}
 	return u, err
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"distsim/internal/advice"
+	"distsim/internal/doubt"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/transcript/phrase"
@@ -67,7 +68,7 @@ func startedAt(start sim.Time, age time.Duration) *Started {
 	return &Started{Runs: 1, LatestNS: int64(start) - int64(age), Aged: 1, OldestNS: int64(age)}
 }
 
-// coverStart enters the setup phase. Without one and without faults, it warns of clients that have begun too early.
+// coverStart enters the setup phase. Without one and without faults, it notes clients that have begun too early.
 func (t *attempt) coverStart(c *Coverage, h []history.Op) {
 	if t.plan.Start != 0 {
 		if seed := t.settings.BootSeed; seed != 0 {
@@ -83,7 +84,7 @@ func (t *attempt) coverStart(c *Coverage, h []history.Op) {
 	}
 	first := slices.IndexFunc(h, func(op history.Op) bool { return op.Outcome == history.OK })
 	if first > 1 && 4*first >= len(h) {
-		c.warn(Counted{fmt.Sprintf("%d of %d operations failed before the service first answered at %v; %s",
-			first, len(h), h[first].ReturnedAt.Round(time.Millisecond), advice.ListedFaultsWait.For(c.Audience)), 1})
+		c.Doubts.Add(doubt.New(doubt.Note, advice.ListedFaultsWait.For(c.Audience), "%d of %d operations failed before the service first answered at %v",
+			first, len(h), h[first].ReturnedAt.Round(time.Millisecond)))
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"distsim/checker"
 	"distsim/faults"
 	"distsim/internal/advice"
+	"distsim/internal/doubt"
 	"distsim/internal/guests"
 	"distsim/internal/kernel/startup"
 	"distsim/internal/planning/recovery"
@@ -18,8 +19,8 @@ import (
 	"distsim/sim/transcript/phrase"
 )
 
-// Tolerated is a failure that is only a warning, since many services are designed to have it: an uncaught exception in a
-// program that is restarted, a wait on a connection that has gone silent or on a free lock, a call to a stale address, or a rate of requests that stays unusual.
+// Tolerated is a finding outside what the test has asked for, which many correct services have by design: a wait on a
+// connection that has gone silent or on a free lock, a call to a stale address, or a rate of requests that stays unusual.
 type Tolerated struct {
 	Cause string `json:"cause"`
 	Runs  int    `json:"runs"`
@@ -45,7 +46,7 @@ func (c *Coverage) tolerate(all ...Tolerated) {
 	slices.SortFunc(c.Tolerated, func(a, b Tolerated) int { return cmp.Or(cmp.Compare(a.Seed, b.Seed), cmp.Compare(a.Cause, b.Cause)) })
 }
 
-// lines are those of a warning.
+// lines are those of a summary.
 func (x Tolerated) lines(runs int) []string {
 	text := x.Text
 	if runs > 1 {
@@ -57,8 +58,14 @@ func (x Tolerated) lines(runs int) []string {
 	return []string{text, "replay: " + x.Replay}
 }
 
-// judgeExceptions enters those of the run, if they fail it.
+// judgeExceptions enters those of the run, if they fail it. They do in a seed of a test that has no other failure and does
+// not accept them. Its plan then says so.
 func (t *attempt) judgeExceptions() {
+	byDefault := t.drawn && t.system.Recovery.Longest > 0 && !t.accepts(doubt.Exception) && !t.broken && len(t.world.Violations()) == 0
+	if byDefault && !t.settings.Exceptions && len(t.exceptions()) > 0 {
+		t.settings.Exceptions = true
+		t.plan.Params = append(slices.Clip(t.plan.Params), faults.Param{Name: startup.ExceptionsParam, Value: startup.Fail})
+	}
 	if !t.settings.Exceptions {
 		return
 	}
@@ -94,29 +101,7 @@ func exceptionViolation(x guests.Exception) sim.Violation {
 	return v
 }
 
-// tolerateExceptions warns of those of a seed.
-func (t *attempt) tolerateExceptions(r *Result) {
-	if !t.drawn || t.system.Recovery.Longest == 0 || t.settings.Exceptions {
-		return
-	}
-	var causes []string
-	for _, x := range t.exceptions() {
-		causes = append(causes, recovery.Exception+": "+x.Name)
-	}
-	for i, x := range t.exceptions() {
-		plan := r.Plan.Clone()
-		plan.Params = append(plan.Params, faults.Param{Name: startup.ExceptionsParam, Value: startup.Fail})
-		if len(r.Findings) == 0 { // a replay then reports this one first
-			plan.Expect = &faults.Expect{Verdict: checker.Violated.String(), Causes: slices.Concat(causes[i:], causes[:i])}
-		}
-		_, where, _ := strings.Cut(x.Name, ", ")
-		text := fmt.Sprintf("at %s %s (%s)", phrase.Seconds(sim.Time(x.At)), nodenames.Of(r.Trace).In(exceptionViolation(x).Detail), cmp.Or(where, "no stack"))
-		text += advice.FailOnExceptions.After("; ", t.settings.Audience)
-		r.Coverage.tolerate(Tolerated{Cause: causes[i], Runs: 1, Seed: t.plan.Seed, Text: text, Plan: &plan})
-	}
-}
-
-// tolerateLockWait warns of the longest wait for a free lock, in a run with guests that passes a checker of locks.
+// tolerateLockWait notes the longest wait for a free lock, in a run with guests that passes a checker of locks.
 func (t *attempt) tolerateLockWait(r *Result) {
 	ofLocks := func(p Property) bool {
 		return slices.Contains([]string{"tokens-increase", "lock-available", "exclusive-leases", "one-holder"}, p.Name)
@@ -135,7 +120,7 @@ func (t *attempt) tolerateLockWait(r *Result) {
 }
 
 // trySilence follows some seeds with runs in which connections go silent for good, unless the test has that fault anyway.
-// Most libraries have no timeout by default, so what they find is a warning.
+// Most libraries have no timeout by default, so what they find is tolerated.
 func (t *Trial) trySilence() {
 	a, model := t.last, &t.system.Model
 	looks := t.opt.Records || t.opt.Property != "" || t.opt.Observer != nil

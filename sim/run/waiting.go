@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"distsim/checker"
+	"distsim/internal/doubt"
 	"distsim/internal/evidence"
 	"distsim/internal/guests/guesttrace"
 	"distsim/sim"
@@ -17,6 +18,10 @@ const (
 	operationsReturn = "operations-return"
 	clientsFinish    = "clients-finish"
 )
+
+func (t *attempt) judgesWaiting() bool {
+	return t.system.ClientsFinish && !t.accepts(doubt.UnfinishedClients)
+}
 
 // A wait is a guest's client that has been held up since some instant of the recovery phase.
 type wait struct {
@@ -61,7 +66,7 @@ func (t *attempt) longestWait(healed sim.Time) (longest wait, ok bool) {
 	for _, c := range guesttrace.WaitingClients(t.world) {
 		x := wait{Waiting: c, since: healed}
 		for _, op := range t.world.PeekHistory() {
-			if op.ID.Client == c.Client.Ordinal() && (op.Outcome == history.OK || t.system.AllowNoSuccess) {
+			if op.ID.Client == c.Client.Ordinal() && (op.Outcome == history.OK || t.accepts(doubt.NoSuccess)) {
 				x.since = max(x.since, sim.Time(op.ReturnedAt))
 			}
 		}
@@ -113,7 +118,7 @@ func lastError(h []history.Op, x wait) string {
 // listWaiting enters the two properties among those that were checked, if they apply.
 func (t *attempt) listWaiting() {
 	judged := func(id sim.NodeID) bool { return t.isGuest(id) && id != t.result.SetupClient && id != t.result.Auditor }
-	if t.system.ClientsFinish && slices.ContainsFunc(t.world.Clients(), judged) {
+	if t.judgesWaiting() && slices.ContainsFunc(t.world.Clients(), judged) {
 		t.Find(checker.Result{Property: operationsReturn, Verdict: checker.Holds, Vacuous: t.world.Invoked() == 0})
 		t.Find(checker.Result{Property: clientsFinish, Verdict: checker.Holds})
 	}

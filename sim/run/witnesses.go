@@ -16,7 +16,6 @@ type checkers struct {
 	asked    bool                             // the judge has given the results
 	results  []checker.Result
 	hasCheck bool
-	excused  bool // System.AllowNoSuccess
 }
 
 // SeekWitnesses fills in Coverage.Witnesses, unless known is nil. It does not look for the witnesses that are known.
@@ -28,7 +27,7 @@ func (r *Result) SeekWitnesses(known *witness.Record, asserted func() bool) {
 	c, record := &r.checkers, witness.New()
 	r.Coverage.Witnesses = record
 	record.HasJudge, record.HasCheck = c.judge != nil, c.hasCheck
-	record.Kit, record.Excused = r.World.Internals().State().Kit, c.excused
+	record.Kit = r.World.Internals().State().Kit
 	record.Count(r.Operations, r.World.Internals().State().Optional)
 	passes := len(r.Findings) == 0 && !slices.ContainsFunc(c.results, func(x checker.Result) bool { return x.Verdict != checker.Holds })
 	for _, p := range r.Properties {

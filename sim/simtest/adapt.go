@@ -84,6 +84,9 @@ func (c resolved) adapted(plan faults.Plan, build func(w *sim.World)) (*run.Syst
 		s.Recovery = c.checksOf(scale, plan, build)
 		s.Matrix, s.NameCauses = c.matrixOf(plan, build), nameCauses
 	}
+	if plan.Faults == nil && hasGuests {
+		s.Doubts = c.doubtsOfControl(build, s.Recovery.Baseline)
+	}
 	if plan.Faults == nil && c.Faults.Patterns && c.Faults.Messages == 0 {
 		s.Model.Messages = c.messages(c.measure(build).control)
 	}
@@ -156,33 +159,6 @@ func (c resolved) withBudget(m *measured, plan faults.Plan, recipe schedule.Reci
 func (c resolved) aging(m *measured) (_ schedule.Aging, applies bool) {
 	applies = c.VarySeeds && m.scale.Quiet == 0 && m.control.Servers > 0 && c.Chaos == 0 && c.Setup == nil && !c.listsFaults
 	return schedule.Aging{Timeout: m.scale.Timeout, PerMinute: m.idle.PerMinute(), Events: m.control.Events}, applies
-}
-
-// warnOfControl says at once what is wrong with the run of guests that had no faults, as the seeds take long.
-func (r *runner) warnOfControl() {
-	m := r.cfg.measured
-	if m == nil || m.control.Coverage == nil {
-		return
-	}
-	m.warned.Do(func() {
-		for _, doubt := range r.cfg.controlWarnings() {
-			fmt.Print(printable("simtest: %s: warning: %s\n", r.site.test, doubt))
-		}
-	})
-}
-
-// controlWarnings are those of the run of guests that had no faults, which has been made.
-func (c resolved) controlWarnings() (all []string) {
-	if c.measured.control.Coverage == nil {
-		return nil
-	}
-	control := *c.measured.control.Coverage
-	explained := c.measured.control.Failed && c.Judge == nil                 // the failure is why nothing has succeeded
-	control.NeedsSuccess = !c.AllowNoSuccess && !explained && c.Probe == nil // a probe that never passes is a violation
-	for _, doubt := range warnings(&control) {
-		all = append(all, "without any fault, "+doubt)
-	}
-	return all
 }
 
 // scaled derives the durations that are zero from a time scale. The longest fault lasts 4 timeouts. Without guests,

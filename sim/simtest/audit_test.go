@@ -149,7 +149,7 @@ func TestAuditDoesNotHideAnEmptyPass(t *testing.T) {
 	if o.Failed() || attempts(o)[0].Outcome != history.OK {
 		t.Fatalf("got %v with the audit %v, want a pass", o, attempts(o))
 	}
-	contains(t, o.Result.Coverage.Vacuous(), "no operation succeeded")
+	contains(t, fmt.Sprint(o.Result.Coverage.Remarks()), "no operation succeeded")
 }
 
 func TestReportsUseNames(t *testing.T) {

@@ -174,7 +174,7 @@ func (h *search) isOver(t *testing.T) bool {
 	if line := h.progress(); line != "" {
 		fmt.Print(printable("%s", line))
 	}
-	return h.started.Load() > 0 && (h.hunt.Stopped() || h.hunt.Enough())
+	return h.started.Load() > 0 && (h.hunt.Stopped() || h.isWrong() || h.hunt.Enough())
 }
 
 // fewChecks is the note of a test that has passed with no more than rapid's default number of checks.

@@ -141,7 +141,7 @@ var systems = map[string]system{
 	"mute with one seed":     {cfg: checkedKV(1), build: putTo(false)},
 	"mute under any plan":    {cfg: checkedKV(10), build: putTo(false), check: true},
 	"mute without a checker": {cfg: Config{Seeds: 10}, build: putTo(false)},
-	"mute on purpose":        {cfg: Config{Seeds: 10, AllowNoSuccess: true}, build: putTo(false)},
+	"mute on purpose":        {cfg: Config{Seeds: 10, AllowNoSuccess: true, Accept: []string{"no-checker"}}, build: putTo(false)},
 	"without operations":     {cfg: checkedKV(10), build: func(_ *testing.T, w *sim.World) { springs(3)(w) }},
 	"without a view":         {cfg: checkedKV(10), build: putTo(true)},
 	"standard":               {cfg: standardKV(), build: putTo(true)},

@@ -36,11 +36,11 @@ func (m *message) counterexample(s *small) {
 	}
 }
 
-// outline writes one, with the warnings after its headline.
+// outline writes one, with the hints after its headline.
 func (m *message) outline(text string) {
 	headline, rest, _ := strings.Cut(text, "\n")
 	m.line(0, "%s", headline)
-	m.warnings()
+	m.hints()
 	m.WriteString(rest)
 }
 

@@ -8,6 +8,9 @@ import (
 
 	"distsim/checker"
 	"distsim/faults"
+	"distsim/internal/advice"
+	"distsim/internal/doubt"
+	"distsim/internal/guests"
 	"distsim/internal/hunt"
 	"distsim/sim"
 	"distsim/sim/run"
@@ -15,40 +18,38 @@ import (
 
 // Each field of a Config takes effect, or Config.check refuses it, or this file says that it has no effect.
 
-// ignored has a sentence for each field that cannot take effect together with the others.
-func (c Config) ignored() (lines []string) {
-	add := func(applies bool, field, reason string) {
+// ignored has a doubt for each field that cannot take effect together with the others.
+func (c Config) ignored() (all doubt.List) {
+	add := func(applies bool, field, reason, remedy string) {
 		if applies {
-			lines = append(lines, noEffect(field, reason))
+			all.Add(doubt.Doubt{Name: doubt.UnusedSetting, Text: noEffect(field, reason), Remedy: cmp.Or(remedy, "remove Config."+field)})
 		}
 	}
-	if c.Budget > 0 && c.Budget < checker.DefaultBudget {
-		lines = append(lines, fmt.Sprintf("Config.Budget is %d, but it can only raise the budget of a checker, which is %d by default", c.Budget, checker.DefaultBudget))
-	}
-	add(c.StopEarly && !c.hasDefaultBudget() && !c.Adapt && !c.VarySeeds, "StopEarly", "Seeds is not 3,000; set SIM_CPU_TIME instead")
+	add(c.Budget > 0 && c.Budget < checker.DefaultBudget, "Budget", fmt.Sprintf("it can only raise the budget of a checker, which is %d by default", checker.DefaultBudget), "")
+	add(c.StopEarly && !c.hasDefaultBudget() && !c.Adapt && !c.VarySeeds, "StopEarly", "Seeds is not 3,000", "remove Config.StopEarly, and set SIM_CPU_TIME instead")
 	hasModel := !reflect.ValueOf(c.Faults).IsZero()
 	if c.System != nil {
-		const reason = "Config.System has its own phases, faults and checks; remove it"
-		add(c.Chaos != 0, "Chaos", reason)
-		add(c.Quiet != 0, "Quiet", reason)
-		add(c.RestWithin != 0, "RestWithin", reason)
-		add(hasModel, "Faults", reason)
-		add(c.KeepClientPauses, "KeepClientPauses", reason)
-		add(c.AllowWaiting, "AllowWaiting", reason)
-		add(c.ExtraChecks, "ExtraChecks", reason)
-		return lines
+		const reason = "Config.System has its own phases, faults and checks"
+		add(c.Chaos != 0, "Chaos", reason, "")
+		add(c.Quiet != 0, "Quiet", reason, "")
+		add(c.RestWithin != 0, "RestWithin", reason, "")
+		add(hasModel, "Faults", reason, "")
+		add(c.KeepClientPauses, "KeepClientPauses", reason, "")
+		add(c.AllowWaiting, "AllowWaiting", reason, "")
+		add(c.ExtraChecks, "ExtraChecks", reason, "")
+		return all
 	}
 	if c.Script != nil { // the model then only bounds the faults
-		return lines
+		return all
 	}
 	m := c.Faults
-	add(hasModel && len(m.Kinds) == 0 && !m.Scenes, "Faults", "its Kinds are empty; list the faults to inject")
+	add(hasModel && len(m.Kinds) == 0 && !m.Scenes, "Faults", "its Kinds are empty", "list the faults to inject in Config.Faults.Kinds")
 	losesPauses := c.KeepClientPauses && c.VarySeeds && len(m.ClientKinds) > 1 && m.Allows("pause") && !slices.Contains(m.ClientKinds, "pause")
-	add(losesPauses, "KeepClientPauses", `Faults.ClientKinds has more than "crash"; add "pause" to it`)
+	add(losesPauses, "KeepClientPauses", `Faults.ClientKinds has more than "crash"`, `add "pause" to Config.Faults.ClientKinds`)
 	kinds := slices.Concat(m.Kinds, m.ThoroughKinds, m.ClientKinds)
 	limit := func(isSet bool, field string, users ...faults.Kind) {
 		used := slices.ContainsFunc(users, func(k faults.Kind) bool { return slices.Contains(kinds, k) })
-		add(isSet && !used && len(m.Kinds) > 0, "Faults."+field, fmt.Sprintf("Faults.Kinds lacks %q; add that kind", users[0]))
+		add(isSet && !used && len(m.Kinds) > 0, "Faults."+field, fmt.Sprintf("Faults.Kinds lacks %q", users[0]), "add that kind, or remove Config.Faults."+field)
 	}
 	limit(m.DriftPPM != 0, "DriftPPM", "clock_drift")
 	limit(m.Offset != 0, "Offset", "clock_offset")
@@ -57,7 +58,7 @@ func (c Config) ignored() (lines []string) {
 	limit(m.CorruptPPM != 0, "CorruptPPM", "corrupt")
 	limit(m.Bandwidth != 0, "Bandwidth", "bandwidth")
 	limit(len(m.Builds) > 0, "Builds", "upgrade")
-	return lines
+	return all
 }
 
 func noEffect(field, reason string) string {
@@ -66,12 +67,10 @@ func noEffect(field, reason string) string {
 
 // settingsSeen is what the runs of a test have shown of its settings.
 type settingsSeen struct {
-	params    hunt.ParamSet
-	buggified bool
+	params hunt.ParamSet
 }
 
 func (s *settingsSeen) enter(r *run.Result) {
-	s.buggified = s.buggified || r.World != nil && r.World.Internals().State().AskedBuggify
 	if s.params == nil {
 		s.params = hunt.ParamSet{}
 	}
@@ -82,36 +81,49 @@ func (s *settingsSeen) enter(r *run.Result) {
 	}
 }
 
-// ignoredSettings are the lines of a summary about the settings that had no effect.
-func (r *runner) ignoredSettings() string {
-	c, warnings, notes := r.cfg, slices.Clone(r.ignored), slices.Clone(r.notes)
-	if c.FailOnExceptions && r.seen.coverage.Runs > 0 && r.seen.Work == 0 {
-		warnings = append(warnings, noEffect("FailOnExceptions", "the test has no guests; a panic of a handler always fails it"))
-	}
-	if cmp.Or(c.Buggify, c.Sometimes) > 0 && r.seen.coverage.Runs > 1 && !r.seen.settings.buggified {
-		warnings = append(warnings, noEffect("Buggify", "no node has called env.Buggify during a fault phase"))
-	}
+// settingsOfOthers are the lines of a summary about the settings that only other kinds of tests use.
+func (r *runner) settingsOfOthers() string {
+	c, notes := r.cfg, slices.Clone(r.notes)
 	if c.Parallel && !r.parallel {
 		notes = append(notes, "Config.Parallel has no effect on these runs, since only simtest.Run runs seeds in parallel")
 	}
 	if r.hunt.Drawn && !r.outlastsRapid() && !c.hasDefaultBudget() && c.Seeds > max(r.seen.coverage.Runs, rapidChecks, rapidFlag[int]("checks")) {
 		notes = append(notes, noEffect("Seeds", fmt.Sprintf("rapid decides the number of checks; add -rapid.checks=%d", c.Seeds)))
 	}
-	return labelledLines("warning", warnings) + labelledLines("note", notes)
+	return labelledLines("note", notes)
 }
 
-// unusedChoices names the listed values and the actions that no run had.
-func (r *runner) unusedChoices() []string {
-	lines := r.actions.alwaysSkipped()
-	if p, ok := r.cfg.System.(interface{ Unused(hunt.ParamSet) []string }); ok {
-		lines = append(lines, p.Unused(r.seen.settings.params)...)
+// unusedChoices are the doubts about the listed values and the actions that no run had.
+func (r *runner) unusedChoices(seen *sightings) doubt.List {
+	all := r.actions.alwaysSkipped()
+	if p, ok := r.cfg.System.(interface {
+		Unused(hunt.ParamSet) doubt.List
+	}); ok {
+		all.Add(p.Unused(seen.settings.params)...)
 	}
-	return lines
+	return all
+}
+
+// inapplicable has a doubt for each kind that a test has added to those of Standard, and that no planner generates for its nodes.
+func (c resolved) inapplicable(w *sim.World) (all doubt.List) {
+	if c.audience != advice.GoTest { // a Compose project has its own rules
+		return nil
+	}
+	hasImage := func(id sim.NodeID) bool {
+		return w.Internals().Guest(uint32(id)).HasImage() && !slices.Contains(c.Faults.Protected, id)
+	}
+	if c.Faults.Allows("recreate") && !slices.ContainsFunc(w.Servers(), hasImage) {
+		all.Add(doubt.New(doubt.UnusedSetting, "remove recreate from Config.Faults.Kinds", "the fault recreate cannot apply, since no unprotected server runs a container image"))
+	}
+	if c.Faults.Allows("drop_connection") && !guests.KindsOf(w.Internals().Guests()).Sockets() {
+		all.Add(doubt.New(doubt.UnusedSetting, "remove drop_connection from Config.Faults.Kinds", "the fault drop_connection cannot apply, since no node has sockets"))
+	}
+	return all
 }
 
 // ignoredByWeaken is Config.ignored with the fields that only [Weaken] ignores.
 func (c Config) ignoredByWeaken() []string {
-	lines := c.ignored()
+	lines := c.ignored().Strings()
 	if len(c.Demand) > 0 {
 		lines = append(lines, noEffect("Demand", "Weaken requires no coverage; simtest.Run does"))
 	}
@@ -121,15 +133,14 @@ func (c Config) ignoredByWeaken() []string {
 	return lines
 }
 
-// overridden warns of the parameters of a seed, as from simctl's --set, whose durations the Config sets itself.
-func (c resolved) overridden(plan faults.Plan) (warnings []run.Counted) {
+// overridden are the doubts about the parameters of a seed, as from simctl's --set, whose durations the Config sets itself.
+func (c resolved) overridden(plan faults.Plan) (all doubt.List) {
 	if !c.Adapt || plan.Faults != nil {
 		return nil
 	}
 	add := func(isSet bool, param, field string) {
 		if value, given := plan.Param(param); given && isSet {
-			text := fmt.Sprintf("the parameter %s=%s does not replace Config.%s, which the test sets", param, value, field)
-			warnings = append(warnings, run.Counted{Text: text, Times: 1})
+			all.Add(doubt.New(doubt.UnusedSetting, "omit that parameter, or remove Config."+field, "the parameter %s=%s does not replace Config.%s, which the test sets", param, value, field))
 		}
 	}
 	add(c.Net.Latency != sim.Dist{}, "latency", "Net.Latency")
@@ -137,5 +148,5 @@ func (c resolved) overridden(plan faults.Plan) (warnings []run.Counted) {
 	add(c.Chaos != 0, "fault_phase", "Chaos")
 	add(c.Quiet != 0, "recovery_phase", "Quiet")
 	add(c.Faults.Long != 0, "long_fault", "Faults.Long")
-	return warnings
+	return all
 }

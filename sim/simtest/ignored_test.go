@@ -12,13 +12,13 @@ import (
 
 	"distsim/checker/spec"
 	"distsim/faults"
+	"distsim/internal/doubt"
 	"distsim/scenarios"
 	"distsim/sim"
-	"distsim/sim/run"
 )
 
 // withAnySystem are the fields that take effect beside Config.System.
-var withAnySystem = strings.Fields("Seeds Parallel KeepGoing AllowNoSuccess Date FileSystem Demand FreezeCheck System Params Repeat Hang Records VarySeeds")
+var withAnySystem = strings.Fields("Seeds Parallel KeepGoing Accept AllowNoSuccess Date FileSystem Demand FreezeCheck System Params Repeat Hang Records VarySeeds")
 
 // setAny gives a field some value that is not zero.
 func setAny(v reflect.Value) {
@@ -74,7 +74,7 @@ func TestFieldsThatCannotTakeEffect(t *testing.T) {
 		"StopEarly":        {StopEarly: true},
 		"Budget":           {Budget: 10},
 	} {
-		if got := cfg.ignored(); len(got) != 1 || !strings.HasPrefix(got[0], "Config."+field+" ") {
+		if got := cfg.ignored(); len(got) != 1 || !strings.HasPrefix(got[0].Text, "Config."+field+" ") {
 			t.Errorf("%s: got %q, want one line about that field", field, got)
 		}
 	}
@@ -94,16 +94,19 @@ func shortRaft(params scenarios.Choices) scenarios.Protocol {
 
 func init() {
 	properties["phases beside a system"] = func(t *testing.T) {
-		raft := shortRaft(scenarios.Choices{"reads": {"index", "lease"}})
-		Run(t, Config{System: raft, Seeds: 2, Chaos: time.Second, Quiet: time.Second}, nil)
+		Run(t, Config{System: shortRaft(scenarios.Choices{}), Seeds: 2, Chaos: time.Second, Quiet: time.Second}, nil)
+	}
+	properties["excluded value"] = func(t *testing.T) {
+		Run(t, Config{System: shortRaft(scenarios.Choices{"reads": {"index", "lease"}}), Seeds: 2}, nil)
 	}
 	idle := calm()
-	idle.Seeds, idle.Parallel, idle.FailOnExceptions, idle.Buggify = 200, true, true, 1000
+	idle.Seeds, idle.Parallel = 200, true
 	properties["idle settings"] = func(t *testing.T) {
 		Check(t, idle, func(w *sim.World) { serve(durable)(t, w) })
 	}
 	used := calm()
 	used.Seeds, used.Parallel, used.Buggify = 2, true, 1000
+	systems["unasked Buggify"] = system{cfg: used, build: serve(durable)}
 	systems["used settings"] = system{cfg: used, build: func(t *testing.T, w *sim.World) {
 		serve(durable)(t, w)
 		w.AddClient(sim.Go(func(p *sim.Proc) { p.Buggify("rare") }))
@@ -119,13 +122,13 @@ func init() {
 
 func TestSummaryNamesSettingsWithoutEffect(t *testing.T) {
 	m := newModule(t)
-	out := m.passes(t, "phases beside a system", "", "warning     Config.Chaos has no effect", "Config.Quiet has no effect",
-		"reads=lease of Protocol.Params, which no run had (", "checkquorum")
+	m.fails(t, "phases beside a system", "", "Remove Config.Chaos.", "Config.Quiet has no effect", "ERROR (see above) after seed 1")
+	out := m.fails(t, "excluded value", "", "no run had reads=lease of Protocol.Params (", "checkquorum", "INCONCLUSIVE")
 	if strings.Contains(out, "reads=index") {
 		t.Errorf("a value that has run is named:\n%s", out)
 	}
-	m.passes(t, "idle settings", "RAPID_CHECKS=5", "Config.FailOnExceptions has no effect", "Config.Buggify has no effect",
-		"Config.Parallel has no effect", "Config.Seeds has no effect")
+	m.passes(t, "idle settings", "RAPID_CHECKS=5", "Config.Parallel has no effect", "Config.Seeds has no effect")
+	m.fails(t, "unasked Buggify", "", "no node has called env.Buggify", "INCONCLUSIVE")
 	if out := m.passes(t, "used settings", ""); strings.Contains(out, "has no effect") {
 		t.Errorf("a setting that takes effect is named:\n%s", out)
 	}
@@ -134,18 +137,18 @@ func TestSummaryNamesSettingsWithoutEffect(t *testing.T) {
 func TestABugThatReplacesAListedValueIsNamed(t *testing.T) {
 	p := scenarios.Protocol{Name: "raft-lease", Params: scenarios.Choices{"ppm": {0}}, Bug: "drift"}
 	got := p.Unused(map[faults.Param]bool{{Name: "ppm", Value: "0"}: true})
-	contains(t, fmt.Sprint(got), "ppm=0 of Protocol.Params, since Protocol.Bug sets ppm=")
+	contains(t, fmt.Sprint(got), "no run had ppm=0 of Protocol.Params, since Protocol.Bug sets ppm=")
 }
 
-func TestAParameterThatTheConfigOverridesGetsAWarning(t *testing.T) {
+func TestAParameterThatTheConfigOverridesIsAnError(t *testing.T) {
 	for chaos, want := range map[time.Duration]bool{0: false, time.Second: true} {
 		plan := withParam(seedPlan(1), "fault_phase", "5s")
 		o, err := Replay(Config{Adapt: true, Chaos: chaos}, plan, func(w *sim.World) { serve(durable)(t, w) })
 		if err != nil {
 			t.Fatal(err)
 		}
-		warning := run.Counted{Text: "the parameter fault_phase=5s does not replace Config.Chaos, which the test sets", Times: 1}
-		if got := o.Result.Coverage.Warnings; slices.Contains(got, warning) != want || len(got) > 1 {
+		got := o.Result.Coverage.Doubts
+		if strings.Contains(fmt.Sprint(got), "fault_phase=5s does not replace Config.Chaos") != want || got.Has(doubt.UnusedSetting) != want {
 			t.Errorf("with the Chaos %v: got %v", chaos, got)
 		}
 	}
@@ -182,7 +185,7 @@ func TestSummaryNamesActionsThatWereAlwaysSkipped(t *testing.T) {
 	m := newModule(t)
 	m.flags = []string{"-rapid.seed=1"}
 	for _, env := range []string{"RAPID_CHECKS=20", "SIM_SEEDS=20"} {
-		out := m.passes(t, "skipped actions", env, `the action "at once", which was always skipped`, `"silently"`, `"after a draw"`, "Config.Faults has no effect")
+		out := m.fails(t, "skipped actions", env, `the action "at once" was always skipped`, `"silently"`, `"after a draw"`, "INCONCLUSIVE")
 		if got := strings.Count(out, "always skipped"); got != 3 {
 			t.Errorf("%s: %d actions are named, want 3:\n%s", env, got, out)
 		}

@@ -19,7 +19,7 @@ type measured struct {
 	scale timescale.Scale
 
 	control timescale.Control
-	warned  sync.Once
+	told    sync.Once
 
 	idle      timescale.Idle
 	baselines recovery.Cache

@@ -47,10 +47,10 @@ func (o *Outcome) write(whole bool, width int) string {
 		m.line(0, "%v", o)
 		if whole {
 			m.faults(o.World.Trace().Len)
-			for _, doubt := range warnings(o.Result.Coverage) {
-				m.line(1, "warning: %s", doubt)
+			for _, d := range o.Result.Coverage.Remarks() {
+				m.line(1, "note: %v", d)
 			}
-			for _, note := range linesOf(o.Result.Coverage, "late") {
+			for _, note := range o.Result.Coverage.LateLines() {
 				m.line(1, "late: %s", note)
 			}
 		}
@@ -121,8 +121,8 @@ func (m *message) summary(first Finding) {
 	}
 }
 
-// warnings may account for the whole failure.
-func (m *message) warnings() {
+// hints may account for the whole failure.
+func (m *message) hints() {
 	m.mistakes(0)
 	if m.o.modified != "" {
 		m.line(0, "%s", strings.ReplaceAll(m.o.modified, "\n", " "))
@@ -134,8 +134,8 @@ func (m *message) mistakes(depth int) {
 		m.line(depth, "check this first: %s", late)
 	}
 	for _, x := range m.o.mistakes {
-		if x.Text != m.o.Findings[0].Detail {
-			m.line(depth, "check this first: %s", x.Text)
+		if x.String() != m.o.Findings[0].Detail {
+			m.line(depth, "check this first: %v", x)
 		}
 	}
 }

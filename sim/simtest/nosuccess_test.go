@@ -11,8 +11,11 @@ import (
 	"distsim/sim/history/ops"
 )
 
+// onlyPuts is the doubt about the client of putTo.
+var onlyPuts = []string{"checker-cannot-fail"}
+
 func checkedKV(seeds int) Config {
-	return Config{Seeds: seeds, Chaos: time.Second, Judge: Linearizable(spec.KV()), Faults: faults.Model{Kinds: []faults.Kind{"crash"}, MaxDown: 1}}
+	return Config{Seeds: seeds, Chaos: time.Second, Judge: Linearizable(spec.KV()), Accept: onlyPuts, Faults: faults.Model{Kinds: []faults.Kind{"crash"}, MaxDown: 1}}
 }
 
 // putTo builds three servers without a View, and a client that puts once.
@@ -39,9 +42,9 @@ func TestCheckerNeedsASuccessfulOperation(t *testing.T) {
 	m.fails(t, "mute with one seed", "", "no operation succeeded in 1 run")
 	m.fails(t, "mute under any plan", "", "no operation succeeded in")
 	m.fails(t, "without operations", "", "no operation was recorded in 10 runs")
-	m.passes(t, "mute", "SIM_SEED=3", "operations  1 (1 unknown)", "warning     no operation succeeded in 1 run")
-	m.fails(t, "mute without a checker", "", "no operation succeeded in 10 runs", "Config.AllowNoSuccess")
-	m.passes(t, "mute on purpose", "", "checked     only for panics and hangs")
+	m.passes(t, "mute", "SIM_SEED=3", "operations  1 (1 unknown)", "note        no operation succeeded in 1 run")
+	m.fails(t, "mute without a checker", "", "clients record operations, but no checker reads them", "ERROR (see above) after seed 1")
+	m.passes(t, "mute on purpose", "", "checked     only for panics and hangs", "accepted    no-checker: ")
 	if o := Try(checkedKV(1), 1, func(w *sim.World) { putTo(false)(t, w) }); o.Failed() {
 		t.Errorf("Try: got %v, want a pass", o)
 	}
@@ -49,22 +52,22 @@ func TestCheckerNeedsASuccessfulOperation(t *testing.T) {
 
 func TestMissingViewIsReportedOnce(t *testing.T) {
 	output := newModule(t).passes(t, "without a view", "", "operations  10 (all ok)")
-	if n := strings.Count(output, "warning     no server has a View method"); n != 1 {
-		t.Errorf("got %d warnings, want 1:\n%s", n, output)
+	if n := strings.Count(output, "note        no server has a View method"); n != 1 {
+		t.Errorf("got %d notes, want 1:\n%s", n, output)
 	}
 }
 
 func standardKV() Config {
 	cfg := Standard()
-	cfg.Seeds, cfg.Judge = 50, Linearizable(spec.KV())
+	cfg.Seeds, cfg.Judge, cfg.Accept = 50, Linearizable(spec.KV()), onlyPuts
 	return cfg
 }
 
 func TestStandardReportsOnlyEffectiveFaults(t *testing.T) {
-	const onlyWrites = "warning     the checker could not have failed"
+	const onlyWrites = "accepted    checker-cannot-fail: the checker could not have failed"
 	output := newModule(t).passes(t, "standard", "", "faults      ", "operations  50 (", "not tested  ", "  faults that never took effect: ", onlyWrites)
 	output = strings.Replace(output, onlyWrites, "", 1)
-	for _, noise := range []string{"warning", "skipped", "no effect"} {
+	for _, noise := range []string{"note  ", "skipped", "no effect"} {
 		if strings.Contains(output, noise) {
 			t.Errorf("the output has %q:\n%s", noise, output)
 		}

@@ -9,6 +9,7 @@ import (
 	"distsim/checker/story"
 	"distsim/faults"
 	"distsim/internal/advice"
+	"distsim/internal/doubt"
 	"distsim/internal/evidence"
 	"distsim/internal/failure/cause"
 	"distsim/internal/guests"
@@ -37,7 +38,7 @@ type Outcome struct {
 
 	rerun func(run.Options) (*run.Result, error) // runs its plan again; nil: it is not the result of a trial
 
-	mistakes []run.Counted    // in the nodes, which may account for the failure
+	mistakes doubt.List       // in the nodes, which may account for the failure
 	modified string           // what a rerun with FreezeCheck found
 	small    *small           // nil: the run was neither shrunk nor explained
 	account  *account.Account // of a replayed failure
@@ -166,7 +167,7 @@ func (o *Outcome) recorded(tr *trial) *Outcome {
 	}
 	again, d, err := run.Repeat(o.Result, func(opt run.Options) (*run.Result, error) { return tr.again(o.Result, opt) })
 	if err == nil && !again.Guests.Any() && again.Coverage != nil {
-		o.mistakes = again.Coverage.Warnings
+		o.mistakes = again.Coverage.Doubts.Only(func(d doubt.Doubt) bool { return d.Name.Kind().Class >= doubt.Mistake })
 	}
 	switch {
 	case errors.As(err, new(guests.Trouble)): // the failure stands, without its records

@@ -354,7 +354,7 @@ func TestClockSkewReachesItsBoundsAndNoMore(t *testing.T) {
 	}
 }
 
-func TestClockFaultsWarnOfExactClients(t *testing.T) {
+func TestClockFaultsNameExactClients(t *testing.T) {
 	servers := Standard().WithClockFaults(100, time.Second)
 	for _, c := range []struct {
 		cfg   Config
@@ -368,9 +368,10 @@ func TestClockFaultsWarnOfExactClients(t *testing.T) {
 		{Standard(), twoClocks(0), ""},
 	} {
 		lines := newSearch(t, c.cfg, c.build).gaps(t, true)
-		got, _, _ := strings.Cut(strings.TrimPrefix(lines, "  warning     "), ", but WithClockFaults")
+		_, got, _ := strings.Cut(lines, "skew of the clients' clocks, although ")
+		got, _, _ = strings.Cut(got, "; WithClockFaults")
 		if got != c.want || got != "" && !strings.Contains(lines, "use WithClockSkew") {
-			t.Errorf("got %q, want a warning about %q", lines, c.want)
+			t.Errorf("got %q, want a line about %q", lines, c.want)
 		}
 	}
 }

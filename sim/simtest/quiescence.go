@@ -2,10 +2,6 @@ package simtest
 
 import (
 	"cmp"
-	"fmt"
-	"maps"
-	"slices"
-	"strings"
 	"time"
 
 	"distsim/faults"
@@ -33,36 +29,4 @@ const (
 func (c resolved) watches(plan faults.Plan) bool {
 	return c.AtRest == nil && c.ExtraChecks && c.summarized && len(plan.Params) == 0 && plan.Faults == nil &&
 		plan.Seed%watchEvery == 1 && c.measured.idle.Known
-}
-
-// restless counts the runs with each sign that the system does not come to rest.
-type restless map[string]sign
-
-type sign struct {
-	runs    int
-	seed    uint64 // the lowest
-	example string // of that seed
-}
-
-func (all *restless) enter(r *run.Result) {
-	for _, x := range r.Restless {
-		if *all == nil {
-			*all = restless{}
-		}
-		s := (*all)[x.What]
-		if s.runs++; s.runs == 1 || r.Plan.Seed < s.seed {
-			s.seed, s.example = r.Plan.Seed, x.Example
-		}
-		(*all)[x.What] = s
-	}
-}
-
-func (all restless) warn(out *strings.Builder, cfg resolved) {
-	for _, what := range slices.Sorted(maps.Keys(all)) {
-		s := all[what]
-		fmt.Fprintf(out, "  %-12sin %s, %s; seed %d: %s\n", "warning", count(s.runs, "healed run"), what, s.seed, s.example)
-	}
-	if len(all) > 0 && cfg.AtRest == nil && cfg.System == nil {
-		fmt.Fprintf(out, "  %-12sset Config.AtRest to check that all work ends\n", "")
-	}
 }

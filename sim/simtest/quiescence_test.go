@@ -109,11 +109,11 @@ func TestAtRest(t *testing.T) {
 	m.passes(t, "restless, with a busy client", "", "in 60 healed runs, comes-to-rest was not checked; seed 1: the clients had not finished")
 }
 
-func TestStandardWarnsOfARepeatedMessage(t *testing.T) {
+func TestStandardNotesARepeatedMessage(t *testing.T) {
 	m := newModule(t)
-	warned := m.passes(t, "restless", "", "simtest.handOff was repeated unchanged to the end; seed ", "n1 keeps sending simtest.handOff to n2", "Config.AtRest")
-	if silent := m.passes(t, "resting", ""); strings.Contains(warned, "stillHere") || strings.Contains(silent, "warning") {
-		t.Errorf("got a warning of heartbeats:\n%s%s", warned, silent)
+	noted := m.passes(t, "restless", "", "simtest.handOff was repeated unchanged to the end: ", "n1 keeps sending simtest.handOff to n2", "Config.AtRest")
+	if silent := m.passes(t, "resting", ""); strings.Contains(noted, "stillHere") || strings.Contains(silent, "note  ") {
+		t.Errorf("got a note on heartbeats:\n%s%s", noted, silent)
 	}
 }
 

@@ -62,8 +62,8 @@ func TestRecoveringServersCountAsDown(t *testing.T) {
 				t.Fatalf("of %d servers, runs had so many without state: %v; want up to %d", x.servers, byMost, x.most)
 			}
 		}
-		if all := warnings(&coverage); len(all) > 0 {
-			t.Errorf("%d servers: warnings %q, want none", x.servers, all)
+		if all := coverage.AllDoubts(run.Suspects); len(all) > 0 {
+			t.Errorf("%d servers: doubts %v, want none", x.servers, all)
 		}
 	}
 }
@@ -77,9 +77,8 @@ func TestRunsThatNeverServeAgainAreCounted(t *testing.T) {
 	must(t, err)
 	contains(t, string(text), `"never_served_again":`)
 	for n, want := range map[int]string{
-		0:  "simulated",
-		9:  "outages     9 of 100 runs never served again after a fault\n",
-		10: "warning     10 of 100 runs never served again after a fault, so they tested little",
+		0: "simulated",
+		9: "outages     9 of 100 runs never served again after a fault\n",
 	} {
 		s := sightings{coverage: run.Coverage{Runs: 100, NeverServedAgain: n}}
 		got := s.covered(Standard().complete())
@@ -90,8 +89,6 @@ func TestRunsThatNeverServeAgainAreCounted(t *testing.T) {
 }
 
 func TestAServiceMayBeMeantToStop(t *testing.T) {
-	warned := run.Coverage{Runs: 10, NeverServedAgain: 10}
-	contains(t, strings.Join(warned.Lines(), "\n"), "set AllowNoSuccess")
 	cfg := Standard()
 	cfg.AllowNoSuccess = true
 	byMost, coverage := disklessRuns(t, cfg, disklessCluster(3, undeclared))

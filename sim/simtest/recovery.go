@@ -74,7 +74,7 @@ func (c resolved) recoveryLimits() string {
 		return ""
 	}
 	if b.End == 0 {
-		return labelledLines("warning", []string{"background work and health checks were not compared, as the baseline is incomplete: without faults, " + b.Ended})
+		return labelledLines("baseline", []string{"background work and health checks were not compared, as the baseline is incomplete: without faults, " + b.Ended})
 	}
 	lines := []string{
 		b.String(),
@@ -89,7 +89,7 @@ func (c resolved) recoveryLimits() string {
 	}
 	if b.Spins {
 		const text = "while their back ends are down, servers work without a pause, as in a retry loop without backoff; so outages are shortened to "
-		return labelledLines("baseline", lines) + labelledLines("warning", []string{text + b.Outage.String()})
+		return labelledLines("baseline", append(lines, text+b.Outage.String()))
 	}
 	if b.Outage < c.longestOutage() && b.Outage < recovery.LongOutage {
 		lines = append(lines, fmt.Sprintf("long outages are shortened to %v, since waiting is expensive here", b.Outage))
@@ -136,8 +136,8 @@ func (c resolved) unrecovered() (lines []string) {
 	return lines
 }
 
-// keepWarnings saves their plans. Those go to the user's cache, as a test that passes must leave its package as it is.
-func (r *runner) keepWarnings(t testing.TB) {
+// keepTolerated saves the plans of such failures. Those go to the user's cache, as a test that passes must leave its package as it is.
+func (r *runner) keepTolerated(t testing.TB) {
 	for i := range r.seen.coverage.Tolerated {
 		x := &r.seen.coverage.Tolerated[i]
 		if x.Plan == nil {
@@ -145,24 +145,24 @@ func (r *runner) keepWarnings(t testing.TB) {
 		}
 		plan := x.Plan.Clone()
 		plan.Scenario = r.site.scenario()
-		file, err := warningFile(plan, x.Cause)
+		file, err := toleratedFile(plan, x.Cause)
 		if err == nil {
 			err = planfile.Write(file, plan)
 		}
 		if err != nil {
-			say(t, fmt.Sprintf("simtest: cannot save the plan of a warning: %v\n", err))
+			say(t, fmt.Sprintf("simtest: cannot save the plan of a tolerated failure: %v\n", err))
 			return
 		}
 		x.File, x.Replay = file, r.site.replay(filepath.ToSlash(file))
 	}
 }
 
-func warningFile(plan faults.Plan, cause string) (string, error) {
+func toleratedFile(plan faults.Plan, cause string) (string, error) {
 	cache, err := os.UserCacheDir()
 	if err != nil {
 		return "", err
 	}
-	dir := filepath.Join(cache, "distsim", "warnings")
+	dir := filepath.Join(cache, "distsim", "tolerated")
 	name := fmt.Sprintf("%.6x.yaml", sha256.Sum256([]byte(plan.Scenario+"\n"+cause)))
 	return filepath.Join(dir, name), os.MkdirAll(dir, 0o700)
 }

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"distsim/internal/advice"
+	"distsim/internal/doubt"
 	"distsim/internal/hunt"
 	"distsim/sim"
 )
@@ -15,13 +16,16 @@ type resolved struct {
 	guessesQuiet     bool // Quiet was zero
 	repeatsByDefault bool // Repeat was zero
 
+	accepted doubt.Accepted // Accept, with the names of AllowNoSuccess and AllowWaiting
+	unused   doubt.List     // the settings that cannot take effect
+
 	audience advice.Audience // of messages
 	input    *input          // nil: its world has none
 	measured *measured       // shared by the runs of one test; nil without Adapt
 
 	noFaults    bool // SIM_NO_FAULTS or --no-faults is set
 	listsFaults bool // its runs only measure the space of listed plans
-	summarized  bool // its runs are those of a test, which can warn
+	summarized  bool // its runs are those of a test, which has a summary
 
 	// Of a state machine.
 	drain    time.Duration // in place of Quiet, for the clients alone
@@ -40,7 +44,8 @@ const (
 
 // complete resolves the Config for one test.
 func (c Config) complete() resolved {
-	r := resolved{Config: c, guessesQuiet: c.Quiet == 0}
+	r := resolved{Config: c, guessesQuiet: c.Quiet == 0, accepted: c.acceptedDoubts(), unused: c.ignored()}
+	r.AllowNoSuccess, r.AllowWaiting = r.accepted.Has(doubt.NoSuccess), r.accepted.Has(doubt.UnfinishedClients)
 	if r.Seeds == 0 {
 		r.Seeds = defaultSeeds
 	}
@@ -62,3 +67,13 @@ func (c Config) complete() resolved {
 
 // hasDefaultBudget reports whether the test stops after the CPU time that [Standard] documents.
 func (c Config) hasDefaultBudget() bool { return c.StopEarly && c.Seeds == standardSeeds }
+
+func (c Config) acceptedDoubts() (all doubt.Accepted) {
+	if c.AllowNoSuccess {
+		all = doubt.OfAllowNoSuccess()
+	}
+	if c.AllowWaiting {
+		all = all.With(string(doubt.UnfinishedClients))
+	}
+	return all.With(c.Accept...)
+}

@@ -10,6 +10,7 @@ import (
 
 	"distsim/faults"
 	"distsim/faults/planfile"
+	"distsim/internal/doubt"
 	"distsim/internal/failure/cause"
 	"distsim/internal/guests"
 	"distsim/internal/hunt"
@@ -70,7 +71,7 @@ func (r *runner) rerun(t testing.TB, file string, whole bool) {
 	o := r.try(t, attempt{job: job, plan: plan, whole: whole,
 		tell: func(o *Outcome) string {
 			if lacking != "" && o.mistakes == nil { // only a run that was repeated to record it has its warnings there
-				o.mistakes = []run.Counted{{Text: lacking, Times: 1}}
+				o.mistakes = doubt.List{{Text: lacking}}
 			}
 			doubt := ""
 			if !o.asserted {

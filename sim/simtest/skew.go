@@ -23,8 +23,8 @@ func (c Config) WithClockSkew(driftPPM int64, offset time.Duration) Config {
 	return c
 }
 
-// exactClientsWarning is the warning of a test whose clock faults spare a client that uses its clock; nil if there is none.
-func (c resolved) exactClientsWarning(build func(w *sim.World)) []string {
+// exactClocks is the line of a test whose clock faults spare a client that uses its clock; nil if there is none.
+func (c resolved) exactClocks(build func(w *sim.World)) []string {
 	clocks := func(k faults.Kind) bool { return k == "clock_drift" || k == "clock_offset" }
 	switch {
 	case !c.exactClients || c.Faults.ClockSkew || c.audience != advice.GoTest:
@@ -36,7 +36,7 @@ func (c resolved) exactClientsWarning(build func(w *sim.World)) []string {
 	if use == "" {
 		return nil
 	}
-	return []string{use + ", but WithClockFaults skews only the servers' clocks; use WithClockSkew, which covers clients too"}
+	return []string{"skew of the clients' clocks, although " + use + "; WithClockFaults skews only those of the servers, so use WithClockSkew, which covers clients too"}
 }
 
 // clockUseOfClients says how a client depends on its clock in a short run without faults, or "".

@@ -1,7 +1,6 @@
 package simtest
 
 import (
-	"fmt"
 	"log"
 	"maps"
 	"slices"
@@ -9,6 +8,8 @@ import (
 	"sync"
 
 	"pgregory.net/rapid"
+
+	"distsim/internal/doubt"
 )
 
 // actionLog knows which actions of rapid's t.Repeat were drawn, and which of those ever ran to their end.
@@ -70,14 +71,14 @@ func (l *actionLog) enter(groups []drawGroup, names map[int]string) {
 	}
 }
 
-// alwaysSkipped has a line for each action that was drawn, and never ran to its end.
-func (l *actionLog) alwaysSkipped() (lines []string) {
+// alwaysSkipped has a doubt for each action that was drawn, and never ran to its end.
+func (l *actionLog) alwaysSkipped() (all doubt.List) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for _, name := range slices.Sorted(maps.Keys(l.drawn)) {
 		if !l.finished[name] {
-			lines = append(lines, fmt.Sprintf("the action %s, which was always skipped", name))
+			all.Add(doubt.New(doubt.UnusedChoice, "check the condition under which the action calls t.Skip", "the action %s was always skipped", name))
 		}
 	}
-	return lines
+	return all
 }

@@ -183,7 +183,7 @@ func (c Config) Protect(servers ...sim.NodeID) Config {
 }
 
 // WithClockFaults is like [Config.WithClockSkew], but skews only the clocks of servers. The clocks of clients stay
-// exact, and the test warns if a client uses its clock.
+// exact, and the summary says so if a client uses its clock.
 //
 // Deprecated: Use [Config.WithClockSkew], which covers the clients too. After that change, the same seed gives a
 // different run.

@@ -121,6 +121,8 @@ func (m StateMachine[Op]) input() *input {
 		}
 		if !c.AllowWaiting {
 			c.Check = withDrained(c.Check, s.End+sim.Time(cmp.Or(c.drain, c.Quiet)))
+		} else if c.Check == nil { // the assertions of the actions check the operations
+			c.Check = func(*sim.World) error { return nil }
 		}
 		return c, func(w *sim.World) {
 			own, _ := decode[timetable[Op]](text) // for each world, which may modify it

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"distsim/internal/advice"
+	"distsim/internal/doubt"
 	"distsim/internal/failure/cause"
 	"distsim/internal/guests"
 	"distsim/internal/hunt"
@@ -67,22 +68,31 @@ func (r *runner) sum(t *testing.T) {
 		offered = 1 + (r.last-o.from)/o.shard.Step()
 	}
 	r.noteEnding(t)
-	sweep := r.hunt.End(r.seen.sweep(r.cfg.Judge))
-	sweep.Unseen = len(r.seen.declared) > 0 && len(r.seen.seen) == 0 && offered > 1 && !r.sample
-	sweep.OneSeedCounts = o.noFaults || !o.chosen && offered == 1 && !r.hunt.Drawn
+	r.hunt.AddDoubts(&r.seen.coverage)
+	sweep := r.sweep(r.seen.sweep(r.cfg.Judge))
+	sweep.Unseen = len(r.seen.declared) > 0 && len(r.seen.seen) == 0 && offered > 1 && !r.sample && !r.isWrong()
+	sweep.Replay = !o.noFaults && !r.hunt.Drawn && (o.chosen && offered == 1 || started < offered)
+	sweep.Calm, sweep.Final = o.noFaults, r.isHopeless()
+	if !t.Failed() {
+		r.decide(t, sweep)
+	}
+	word := doubt.Bug.String()
 	if sweep.Failed {
 		t.Fail()
 	} else {
+		hadFailed := t.Failed()
 		r.seen.fail(t, sweep, r.runs())
+		if class := sweep.Doubts().Class(); !hadFailed && class != doubt.Scope && class.Exit() == sweep.Verdict().Exit() {
+			word = class.String()
+		}
 	}
-	r.keepWarnings(t)
-	r.hunt.AddWarnings(&r.seen.coverage)
-	summary := r.seen.covered(r.cfg)
+	r.keepTolerated(t)
+	summary := r.seen.covered(r.cfg) + indentedLines(sweep.Doubts().Lines(r.seen.coverage.Runs))
 	if sweep.Undecided.Count > 0 {
 		summary += labelledLines("undecided", []string{sweep.Undecided.Describe(sweep.Ran)})
 	}
 	if !t.Failed() {
-		summary += r.ignoredSettings() + r.gaps(t, offered > 1) + r.fewChecks()
+		summary += r.settingsOfOthers() + r.gaps(t, offered > 1) + r.fewChecks()
 	}
 	lines := cause.Summary(sweep.Tallies, started-uint64(r.seen.skipped))
 	if testing.Verbose() {
@@ -94,14 +104,14 @@ func (r *runner) sum(t *testing.T) {
 	if testing.Verbose() && guests.Linked && r.discards.Count() > 0 {
 		summary += r.discards.String() + "\n"
 	}
-	say(t, fmt.Sprintf("simtest: %s: %s\n%s", r.site.test, r.verdict(t.Failed(), offered), summary))
+	say(t, fmt.Sprintf("simtest: %s: %s\n%s", r.site.test, r.verdict(t.Failed(), word, offered), summary))
 }
 
 // verdict is the first line of the summary.
-func (r *runner) verdict(failed bool, offered uint64) string {
+func (r *runner) verdict(failed bool, word string, offered uint64) string {
 	text := "PASS, " + r.found() + " in " + r.runs()
 	if failed {
-		text = "FAIL (see above) after " + r.runs()
+		text = word + " (see above) after " + r.runs()
 	}
 	if r.seen.StoppedBy != "" {
 		text += " (" + r.seen.StoppedBy + ")"

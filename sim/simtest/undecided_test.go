@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"distsim/checker"
+	"distsim/internal/doubt"
 	"distsim/sim"
 	"distsim/sim/history"
 )
@@ -15,7 +16,7 @@ func init() {
 	cfg.Seeds, cfg.Repeat = 100, -1
 	cfg.Judge = func([]history.Op) ([]checker.Result, error) {
 		every, _ := strconv.Atoi(os.Getenv("EVERY"))
-		r := checker.Result{Property: "hard", Verdict: checker.Holds}
+		r := checker.Result{Property: "hard", Verdict: checker.Holds, Witnessed: true}
 		if runs%every == 0 || runs > 100 { // the latter are reruns
 			r.Verdict, r.Detail = checker.Unknown, "out of steps"
 		}
@@ -43,9 +44,9 @@ func init() {
 	cfg, worlds := calm(), 0
 	cfg.Seeds, cfg.Repeat = 40, -1
 	cfg.Judge = func([]history.Op) ([]checker.Result, error) {
-		r := checker.Result{Property: "hard", Verdict: checker.Holds}
+		r := checker.Result{Property: "hard", Verdict: checker.Holds, Witnessed: true}
 		if worlds == 7 {
-			r.Verdict, r.Evidence.Suspect, r.Evidence.Warning = checker.Unknown, true, "it looks wrong"
+			r.Verdict, r.Evidence.Suspect, r.Evidence.Doubt = checker.Unknown, true, &doubt.Doubt{Name: doubt.Undecided, Text: "it looks wrong"}
 		}
 		return []checker.Result{r.WithRetry(func(checker.Budget) checker.Result { return r })}, nil
 	}
@@ -55,6 +56,6 @@ func init() {
 	}}
 }
 
-func TestSuspiciousHistoryIsOnlyAWarning(t *testing.T) {
-	newModule(t).passes(t, "suspicious", "", "1 of 40 runs exceeded a checker's budget", "in 1 run, it looks wrong")
+func TestSuspiciousHistoryIsInconclusive(t *testing.T) {
+	newModule(t).fails(t, "suspicious", "", "1 of 40 runs exceeded a checker's budget", "in seed 7, it looks wrong", "INCONCLUSIVE")
 }

@@ -69,21 +69,6 @@ func TestSummaryListsOnlyWhatWasChecked(t *testing.T) {
 	}
 }
 
-func TestOperationsWithoutACheckerGetAWarning(t *testing.T) {
-	judged := Standard()
-	judged.Judge = replicated.Counter
-	for _, cfg := range []Config{Standard(), judged} {
-		var s sightings
-		s.enter(Try(cfg, 1, func(w *sim.World) {
-			w.AddServer(func() sim.Node { return dependent(func(*sim.Env) {}) })
-			w.AddClient(recording(ops.CRDT{Kind: ops.Add, Key: "k"}, true))
-		}))
-		if got := s.unjudged(cfg.complete()); (got == nil) != (cfg.Judge != nil) {
-			t.Errorf("with the properties %v: got %q", s.Properties, got)
-		}
-	}
-}
-
 func TestReplacingTheFaultsKeepsFiltersOff(t *testing.T) {
 	cfg := Standard().Without("filter")
 	cfg.Faults = Standard().Faults

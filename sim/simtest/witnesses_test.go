@@ -133,7 +133,7 @@ func TestJudgeMayObjectToAFalsifiedHistory(t *testing.T) {
 			m.flags = []string{fmt.Sprint("-test.v=", verbose), "-test.parallel=4"}
 			output := m.passes(t, c.system, c.env+" RAPID_CHECKS=4")
 			skipped := strings.Contains(output, "--- SKIP: TestInChild") && !systems[c.system].fuzz
-			if strings.Count(output, "checked     own;") != c.passes || skipped || strings.Contains(output, objection) || strings.Contains(output, "warning") {
+			if strings.Count(output, "checked     own;") != c.passes || skipped || strings.Contains(output, objection) {
 				t.Errorf("%s %s: want %d silent passes, got\n%s", c.system, c.env, c.passes, output)
 			}
 		}
@@ -141,7 +141,7 @@ func TestJudgeMayObjectToAFalsifiedHistory(t *testing.T) {
 }
 
 func TestOurCheckersNeedAWitnessInAParallelSubtest(t *testing.T) {
-	newModule(t).passes(t, "useless in a parallel subtest", "", "the checker could not have failed")
+	newModule(t).fails(t, "useless in a parallel subtest", "", "the checker could not have failed")
 }
 
 func TestRealFailureIsNotMuted(t *testing.T) {

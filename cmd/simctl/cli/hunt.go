@@ -17,6 +17,7 @@ import (
 	"distsim/cmd/simctl/internal/failure"
 	"distsim/cmd/simctl/internal/files"
 	"distsim/cmd/simctl/internal/subject"
+	"distsim/internal/doubt"
 	"distsim/internal/hunt"
 	"distsim/internal/text/shell"
 	"distsim/scenarios"
@@ -51,6 +52,8 @@ type huntFlags struct {
 
 	xml   string
 	junit *files.Out // of xml
+
+	accept doubt.Accepted
 
 	knownFile string
 	known     hunt.Known // its entries
@@ -91,6 +94,9 @@ violates it. --known names a file of causes that you accept, each with a reason.
 counted, and neither stop nor fail the hunt. A hunt with --keep-going prints the lines
 for that file. A known cause also hides other bugs with the same symptom.
 
+A hunt that proves nothing does not pass: its report names the doubt, and --accept takes
+that name.
+
 --shrink and --html apply to the smallest failing run of each cause, for at most 20 causes.
 They start when the hunt has ended, so --for and --cpu-time do not limit them.
 
@@ -104,8 +110,8 @@ samples are pooled. p50 and p99 are nearest ranks, exact for up to 262,144 disti
 values and at most 1/1024 too high beyond that. A run without a value counts as never,
 which is longer than any duration. A ratio is the ratio of the sums.
 
-Exit status: 0 PASS or FAIL (expected), 1 an unexpected violation, a missing expected
-one or missing required coverage, 2 usage error, 3 inconclusive, 130 interrupted.`,
+Exit status: 0 PASS or FAIL (expected), 1 an unexpected violation or a missing
+expected one, 2 an error of usage or of the test's set-up, 3 inconclusive, 130 interrupted.`,
 		Example: `  simctl hunt raft --seeds 1-2000
   simctl hunt raft --for 10m --set nodes=7 -j 8
   simctl hunt --test ./store.TestRegister --seeds 1-5000
@@ -174,6 +180,7 @@ func (f *huntFlags) addOutput(cmd *cobra.Command) {
 func (f *huntFlags) addResults(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&f.out, "out", "failures", "write plans into this `DIR`, named SCENARIO-SEED.yaml unless another run has that name")
 	cmd.Flags().StringVar(&f.knownFile, "known", "", "count the failures whose causes this `FILE` lists, and do not fail for them")
+	acceptFlag(cmd, &f.accept)
 	cmd.Flags().StringVar(&f.xml, "junit", "", "write JUnit XML to `FILE`")
 	cmd.Flags().BoolVar(&f.json, "json", false, "print one JSON document")
 }
@@ -252,7 +259,7 @@ func (a *app) huntFor(ctx context.Context, what subject.Ref, f *huntFlags, by hu
 }
 
 func (f *huntFlags) hunt(s *subject.Subject) *scenarios.Hunt {
-	return &scenarios.Hunt{Scenario: s.Scenario, Params: f.set, From: f.seeds.from, To: f.seeds.to, For: f.limit,
+	return &scenarios.Hunt{Scenario: s.Scenario.Accepting(f.accept), Params: f.set, From: f.seeds.from, To: f.seeds.to, For: f.limit,
 		Workers: f.workers, Keep: f.keep, Declared: max(f.seen, listedDeclared), Drawn: f.shape == drawnShape, BlackBox: f.blackBox}
 }
 
@@ -359,6 +366,9 @@ func (f *huntFlags) identity(a *app, s *subject.Subject) string {
 	}
 	if f.knownFile != "" {
 		words = append(words, "--known", f.knownFile)
+	}
+	for _, name := range f.accept {
+		words = append(words, "--accept", name)
 	}
 	if f.seen > 0 {
 		words = append(words, "--declared", strconv.Itoa(f.seen))

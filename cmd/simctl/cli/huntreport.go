@@ -9,6 +9,7 @@ import (
 	"distsim/cmd/simctl/internal/files"
 	"distsim/internal/advice"
 	"distsim/internal/checking/witness"
+	"distsim/internal/doubt"
 	"distsim/internal/failure/cause"
 	"distsim/internal/hunt"
 	"distsim/scenarios"
@@ -17,6 +18,7 @@ import (
 
 // showHunt prints the failures of a hunt, statistics, and what to do next.
 func (a *app) showHunt(rep *scenarios.HuntReport, v verdict, test *testReport, f *huntFlags) {
+	a.showDoubts(rep)
 	if test != nil {
 		a.showTest(test, rep, v, f)
 	} else {
@@ -32,16 +34,28 @@ func (a *app) showHunt(rep *scenarios.HuntReport, v verdict, test *testReport, f
 	fmt.Fprintln(a.err, a.timeTaken(rep, f))
 }
 
+// doubtLines explain the doubts that keep a hunt from passing.
+func doubtLines(rep *scenarios.HuntReport) []string {
+	how := doubt.InFlags
+	if rep.Test != nil {
+		how = doubt.InCompose
+	}
+	return mapped(rep.Doubts.Explain(rep.Coverage.Runs, how), printable)
+}
+
+func (a *app) showDoubts(rep *scenarios.HuntReport) {
+	if lines := doubtLines(rep); len(lines) > 0 {
+		a.out.printf("\n%s\n", strings.Join(lines, "\n"))
+	}
+}
+
 // coverageLines describe what a hunt has exercised and, if it has passed, what it could not have found.
 func coverageLines(rep *scenarios.HuntReport) []string {
-	lines := rep.Coverage.Lines()
-	switch {
-	case rep.Internals().Sweep().Verdict() < hunt.OnlyKnown:
+	lines := append(rep.Coverage.Lines(), rep.Doubts.Lines(rep.Coverage.Runs)...)
+	if rep.Internals().Sweep().Verdict() < hunt.OnlyKnown || rep.Test != nil { // a test lists what was not tested
 		return lines
-	case rep.Test != nil: // it lists what was not tested
-		return append(lines, witness.Labelled("warning", rep.Coverage.Witnesses.Warnings())...)
 	}
-	return append(lines, rep.Coverage.Witnesses.Lines()...)
+	return append(lines, witness.Labelled("not tested", rep.Coverage.Witnesses.NotTested())...)
 }
 
 // showStatistics prints the seeds, some lines with labels, some facts, and the known causes.
@@ -84,10 +98,8 @@ func huntVerdict(rep *scenarios.HuntReport, why hunt.Reason) verdict {
 		v.reason = rep.Setback.Detail
 	case hunt.MissingViolation:
 		v.missing, v.reason = true, "an expected violation is missing in "+shareOfSeeds(rep.Missing, rep)
-	case hunt.Vacuous:
-		v.reason = rep.Internals().Sweep().WhyVacuous()
-	case hunt.MissingCoverage:
-		v.reason = "required coverage was not reached"
+	case hunt.SignOfBug, hunt.WrongSetUp, hunt.Doubted:
+		v.reason = rep.Internals().Sweep().Doubts().Standing[0].Text
 	case hunt.Undecided:
 		v.reason = shareOfSeeds(rep.Undecided, rep) + " undecided"
 	case hunt.EndedEarly:
@@ -179,9 +191,6 @@ func huntFindings(rep *scenarios.HuntReport, verdict string, named bool) []strin
 		add("Every seed is expected to fail, but seed %d lacks an expected violation.", *rep.Lacking)
 	} else if verdict == verdictMissing {
 		add("Some seeds are expected to fail, but none did. Try more with --seeds or --for.")
-	}
-	for _, d := range rep.Coverage.Missing() {
-		add("Required coverage: %s", printable(d.String()))
 	}
 	if rep.Doubtful != nil {
 		add("Seed %d is undecided: %s", *rep.Doubtful, withBudgetHint(oneLine(rep.Reason)))

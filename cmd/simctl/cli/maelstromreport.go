@@ -14,7 +14,7 @@ import (
 	"distsim/cmd/simctl/internal/files"
 	"distsim/cmd/simctl/internal/maelstrom"
 	"distsim/cmd/simctl/internal/maelstrom/program"
-	"distsim/internal/checking/witness"
+	"distsim/internal/doubt"
 	"distsim/internal/guests/guesttrace"
 	"distsim/internal/hunt"
 	"distsim/scenarios"
@@ -37,9 +37,8 @@ type maelstromReport struct {
 	Loops     []string           `json:"loops,omitempty"` // work that never ends
 	Measures  []scenarios.Spread `json:"measures"`
 
-	// Of a pass: why it proves little, and what no seed has tested.
-	Warning   string   `json:"warning,omitempty"`
-	NotTested []string `json:"not_tested,omitempty"`
+	Doubts    doubt.Verdict `json:"doubts,omitzero"`
+	NotTested []string      `json:"not_tested,omitempty"` // by any seed of a pass
 
 	Causes []scenarios.Cause      `json:"causes,omitempty"` // with --keep-going
 	Known  []scenarios.KnownCause `json:"known,omitempty"`
@@ -128,7 +127,8 @@ func (r *maelstromReport) keepWhatCounts(rep *scenarios.HuntReport, f *maelstrom
 	rep.Internals().ListCauses()
 	rep.Coverage.NeedsSuccess = false // each workload has its own rule for that
 	rep.Interrupted = rep.Interrupted && (len(rep.Failures) == 0 || f.hunt.keep)
-	r.Known, r.Plans = rep.Known, rep.Plans
+	rep.Internals().JudgeDoubts()
+	r.Known, r.Plans, r.Doubts = rep.Known, rep.Plans, rep.Doubts
 	if f.hunt.keep {
 		r.Causes = rep.Causes
 	}
@@ -168,17 +168,9 @@ func (r *maelstromReport) verdict(rep *scenarios.HuntReport) verdict {
 	return v
 }
 
-// noteGaps enters what the seeds could not have found.
-func (r *maelstromReport) noteGaps(record *witness.Record) {
-	if len(maelstrom.Unwitnessed(record)) > 0 {
-		r.Warning = witness.CouldNotFail + "; a read must follow a write that succeeded"
-	}
-	r.NotTested = record.NotTested()
-}
-
 func (r *maelstromReport) doubts() (facts []fact) {
-	if r.Warning != "" {
-		facts = append(facts, fact{"warning", r.Warning})
+	for _, d := range r.Doubts.Accepted {
+		facts = append(facts, fact{"accepted", printable(string(d.Name) + ": " + d.Text)})
 	}
 	for _, line := range r.NotTested {
 		facts = append(facts, fact{"not tested", printable(line)})
@@ -221,7 +213,7 @@ func maelstromReportOf(plans *failure.Finds, rep *scenarios.HuntReport, v scenar
 	}
 	r.plans = plans
 	if len(rep.Failures) == 0 {
-		r.noteGaps(rep.Coverage.Witnesses)
+		r.NotTested = rep.Coverage.Witnesses.NotTested()
 	}
 	for _, x := range r.failures() {
 		if err := r.plans.Save(&x.Failure); err != nil {
@@ -285,6 +277,7 @@ func (a *app) showMaelstrom(r *maelstromReport, rep *scenarios.HuntReport, v sce
 	if r.Failure != nil && len(failedPlans(rep)) == 0 { // or the headline is about a plan
 		a.out.printf("  %s\n", r.Failure.sentence())
 	}
+	a.showDoubts(rep)
 	if len(r.Extra) > 0 {
 		a.out.printf("\nChecks that Maelstrom lacks: %s\n", verdictFail)
 	}

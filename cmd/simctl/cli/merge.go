@@ -58,14 +58,14 @@ Exit status: 0 PASS, 1 a violation, 2 usage error or reports that do not belong 
 func (a *app) reportMerged(rep *scenarios.HuntReport, f *huntFlags) error {
 	const title = "merged shards"
 	totals := cmp.Or(rep.Test, &hunt.Totals{})
-	totals.Vacuous = rep.Vacuous()
+	rep.Internals().JudgeDoubts()
 	why := rep.Internals().Sweep().Verdict()
 	v := huntVerdict(rep, why)
 	var lacking []string
 	for _, shard := range rep.Shards.Lacking() {
 		lacking = append(lacking, shard.String())
 	}
-	mayBeInOthers := why == hunt.NeverViolated || why == hunt.MissingCoverage
+	mayBeInOthers := why == hunt.NeverViolated || why == hunt.Doubted
 	if len(lacking) > 0 && (v.exit == exitOK || mayBeInOthers) {
 		v = verdict{exit: exitInconclusive, reason: "there is no report of shard " + strings.Join(lacking, ", ")}
 	}
@@ -75,6 +75,9 @@ func (a *app) reportMerged(rep *scenarios.HuntReport, f *huntFlags) error {
 		}
 	}
 	return a.conclude(title, v, f.json, rep, func() {
+		if v.exit == why.Exit() {
+			a.showDoubts(rep)
+		}
 		if findings := append(planFindings(rep), huntFindings(rep, v.word(), true)...); len(findings) > 0 {
 			a.out.printf("\n%s\n", strings.Join(findings, "\n"))
 		}

@@ -94,7 +94,7 @@ func TestChoices(t *testing.T) {
 // A report says how much of the workload a run had no time for.
 func TestWorkloadCutShort(t *testing.T) {
 	in := &invocation{t: t, dir: t.TempDir(), real: true}
-	if r := in.run("run", "split-brain", "--set", "ops=1000000"); !regexp.MustCompile(`(?m)^warning: the run ended after only [\d,]+ of 1,000,000 operations had been invoked$`).MatchString(r.stdout) {
+	if r := in.run("run", "split-brain", "--set", "ops=1000000"); !regexp.MustCompile(`(?m)^note: the run ended after only [\d,]+ of 1,000,000 operations had been invoked$`).MatchString(r.stdout) {
 		t.Errorf("exit %d:\n%s", r.code, r.stdout)
 	}
 	doc := decode[runDocument](t, in.run("run", "raft", "--set", "ops=1000000", "--json").stdout)

@@ -51,11 +51,9 @@ var allSettings = []setting{
 	row("a server that is never stopped", "~Config.Protect~", [4]string{"~x-sim.protect~"}),
 	row("the setup", "~Config.Setup~", [4]string{"a job that others wait for"}),
 	row("the probe", "~Config.Probe~", [4]string{"~x-sim.role: probe~"}),
-	row("uncaught exceptions fail", "~Config.FailOnExceptions~", [4]string{"~x-sim.exceptions: fail~"}),
 	row("the audit", "~Config.Audit~", [4]string{"~x-sim.role: audit~"}),
 	row("the time to settle", "~Config.Settle~", [4]string{}),
-	row("pass without a success", "~Config.AllowNoSuccess~", [4]string{}),
-	row("let clients wait for good", "~Config.AllowWaiting~", [4]string{}),
+	row("accept a [doubt](#doubts)", "~Config.Accept~", [4]string{"~x-sim.accept~, ~--accept NAME~", "~--accept NAME~", "~--accept NAME~", "~--accept NAME~"}),
 	row("the recovery phase", "~Config.Quiet~", [4]string{"~x-sim.recovery~"}),
 	row("the checker", "~Config.Judge~", [4]string{"~x-sim.check~", 3: "~--workload NAME~"}),
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"distsim/internal/doubt"
 	"distsim/internal/guests/guesttrace"
 	"distsim/internal/planning/noeffect"
 	"distsim/scenarios"
@@ -41,7 +42,7 @@ func (a *app) showReport(r *scenarios.Report, v verdict, recorded *scenarios.Run
 	}
 	if a.verbose {
 		a.showProperties(r)
-		lines := r.Coverage.Lines()
+		lines := append(r.Coverage.Lines(), doubt.Verdict{Notes: r.Coverage.Remarks()}.Lines(1)...)
 		if r.Coverage != nil {
 			lines = append(lines, r.Coverage.Attempts.Lines()...)
 		}
@@ -181,12 +182,11 @@ func (a *app) showCaveats(r *scenarios.Report) {
 		a.out.printf("%s: %s\n", printable(m.Name), measuredText(m))
 	}
 	if c := r.CutShort; c != nil {
-		a.out.printf("warning: the run ended after only %s of %s had been invoked\n", phrase.Thousands(c.Begun), amount(c.Asked, "operation"))
+		a.out.printf("note: the run ended after only %s of %s had been invoked\n", phrase.Thousands(c.Begun), amount(c.Asked, "operation"))
 	}
-	for _, line := range r.Coverage.Lines() {
-		label, text, _ := strings.Cut(line, " ")
-		if (label == "warning" || label == "late" || label == "caveat") && !a.verbose {
-			a.paragraph(label + ": " + strings.TrimSpace(text))
+	if c := r.Coverage; c != nil && !a.verbose {
+		for _, line := range c.Cautions() {
+			a.paragraph(line)
 		}
 	}
 	showUnapplied(a.out, r.Unapplied)

@@ -32,7 +32,7 @@ func detectTerminal() terminal {
 func (t terminal) verdict(word string) string {
 	codes := map[string]string{
 		"holds": "32", "violated": "31", "undecided": "33",
-		verdictPass: "32", verdictFail: "31", verdictMissing: "31", verdictExpected: "33", verdictInconclusive: "33",
+		verdictPass: "32", verdictFail: "31", verdictMissing: "31", verdictError: "31", verdictExpected: "33", verdictInconclusive: "33",
 	}
 	code, ok := codes[word]
 	if !t.colour || !ok {

@@ -10,15 +10,14 @@ import (
 	"distsim/scenarios"
 )
 
-func TestAPassThatShowsLittleHasAWarning(t *testing.T) {
+func TestAPassThatShowsLittleHasANote(t *testing.T) {
 	for _, c := range []struct {
 		ran      uint64
-		struck   int
 		budgeted bool
 		want     string
-	}{{3, 1, true, "only 3 seeds ran"}, {3, 1, false, ""}, {30, 1, true, ""}, {30, 0, true, "no run had any fault; run more"}} {
+	}{{3, true, "only 3 seeds ran"}, {3, false, ""}, {30, true, ""}} {
 		rep := &scenarios.HuntReport{Ran: c.ran}
-		rep.Coverage.Faults = []faults.Tally{{Kind: "crash", Planned: 1, Struck: c.struck}}
+		rep.Coverage.Faults = []faults.Tally{{Kind: "crash", Planned: 1, Struck: 1}}
 		if got := strings.Join(weakPass(rep, &huntFlags{cpu: hunt.CPULimit{Default: c.budgeted}}), "\n"); !strings.HasPrefix(got, c.want) || c.want == "" && got != "" {
 			t.Errorf("%+v: got %q", c, got)
 		}
@@ -29,7 +28,8 @@ func TestAStoredTestWithoutOperationsFails(t *testing.T) {
 	for _, hasChecker := range []bool{true, false} {
 		rep := &scenarios.HuntReport{From: 1, Ran: 2, Test: &hunt.Totals{}}
 		rep.Coverage.Runs, rep.Coverage.NeedsSuccess = 2, hasChecker
-		if got := rep.Vacuous(); strings.HasPrefix(got, "no operation was recorded in 2 runs") != hasChecker {
+		rep.Internals().Restore(nil)
+		if got := rep.Internals().Sweep().WhyVacuous(); strings.HasPrefix(got, "no operation was recorded in 2 runs") != hasChecker {
 			t.Errorf("with a checker %v: got %q", hasChecker, got)
 		}
 	}

@@ -25,7 +25,7 @@ func lastLogLines(r *run.Result) string {
 		nodes = slices.Clone(r.Findings[0].Nodes)
 	}
 	for _, m := range r.World.Internals().Guests() {
-		if id := sim.NodeID(m.ID); len(m.Exits)+len(m.Warnings) > 0 && !slices.Contains(nodes, id) {
+		if id := sim.NodeID(m.ID); len(m.Exits)+len(m.Doubts) > 0 && !slices.Contains(nodes, id) {
 			nodes = append(nodes, id)
 		}
 	}

@@ -2,7 +2,6 @@ package cli
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 	"time"
 
@@ -10,6 +9,7 @@ import (
 	"distsim/cmd/simctl/internal/files"
 	"distsim/cmd/simctl/internal/subject"
 	"distsim/faults"
+	"distsim/internal/checking/witness"
 	"distsim/internal/evidence"
 	"distsim/internal/hunt"
 	"distsim/scenarios"
@@ -36,12 +36,7 @@ func (a *app) describeTest(plans *failure.Finds, rep *scenarios.HuntReport, f *h
 		t.lines = append(t.lines, rep.Coverage.Attempts.Lines()...)
 	}
 	if rep.Exit() == exitOK && rep.Ran > 0 {
-		for _, warning := range weakPass(rep, f) {
-			t.lines = append(t.lines, fmt.Sprintf("%-12s%s", "warning", warning))
-			if f.json {
-				a.env.Notef("warning: %s", warning)
-			}
-		}
+		t.lines = append(t.lines, witness.Labelled("note", weakPass(rep, f))...)
 	}
 	if f.json && f.junit == nil || a.interrupted() {
 		return t, nil
@@ -131,12 +126,10 @@ func (a *app) showTest(t *testReport, rep *scenarios.HuntReport, v verdict, f *h
 	}
 	paragraph(strings.Join(t.plans, "\n"))
 	switch named := f.keep || f.knownFile != ""; {
-	case rep.Test.WithoutFaults && len(rep.Failures) == 0:
-		paragraph(sentence(rep.Test.Vacuous))
+	case rep.Test.WithoutFaults && len(rep.Failures) == 0: // its doubt says why
 	case rep.Test.WithoutFaults && !named && len(t.summaries) == 0:
 		paragraph(fmt.Sprintf("%s (%s)", oneLine(rep.Failures[0].Detail), printable(rep.Failures[0].Property)))
 	case named || len(t.summaries) == 0 || rep.Undecided > 0 || len(rep.Stuck) > 0:
-		paragraph(strings.TrimSpace(rep.Internals().Sweep().VacuousAdvice()))
 		paragraph(strings.Join(huntFindings(rep, v.word(), named), "\n"))
 	}
 	for _, c := range rep.Causes {
@@ -161,8 +154,6 @@ func caveats(c *run.Coverage) (text string) {
 	return text
 }
 
-func sentence(text string) string { return strings.ToUpper(text[:1]) + text[1:] }
-
 // explainStep is the line with the command that explains a failure of a test; none for another subject.
 func (a *app) explainStep(rep *scenarios.HuntReport, x *scenarios.Failure) []string {
 	if rep.Test == nil || x.Artifact == "" || x.Property == run.DeterministicProperty || nothingToShrink(rep) {
@@ -171,23 +162,18 @@ func (a *app) explainStep(rep *scenarios.HuntReport, x *scenarios.Failure) []str
 	return []string{"explain: " + printable(a.env.Command("explain", files.Arg(smallestPlan(x))))}
 }
 
-// fewSeeds is the number below which a PASS gets a warning.
+// fewSeeds is the number below which a PASS gets a note.
 const fewSeeds = 10
 
-// weakPass says why a test that has passed shows little, and what to do.
-func weakPass(rep *scenarios.HuntReport, f *huntFlags) (warnings []string) {
-	struck := slices.ContainsFunc(rep.Coverage.Faults, func(t faults.Tally) bool { return t.Struck > 0 })
-	switch {
-	case struck || f.noFaults:
-	case len(rep.Coverage.Faults) == 0:
-		warnings = append(warnings, "no run had any fault; list some kinds in x-sim.faults, or remove that key")
-	default:
-		warnings = append(warnings, "no run had any fault; run more seeds with --for or --seeds, and keep the clients busy for some seconds")
+// weakPass says which choices of its user have kept a test from showing more.
+func weakPass(rep *scenarios.HuntReport, f *huntFlags) (notes []string) {
+	if len(rep.Coverage.Faults) == 0 && !f.noFaults {
+		notes = append(notes, "no run had any fault; list some kinds in x-sim.faults, or remove that key")
 	}
 	if rep.Ran < fewSeeds && rep.Coverage.Matrix == nil && (f.cpu.Default || f.seeds.open) {
-		warnings = append(warnings, fmt.Sprintf("only %s ran, and most bugs need more; use --seeds 1-50 or a longer --for, or make the services cheaper to boot", amount(rep.Ran, "seed")))
+		notes = append(notes, fmt.Sprintf("only %s ran, and most bugs need more; use --seeds 1-50 or a longer --for, or make the services cheaper to boot", amount(rep.Ran, "seed")))
 	}
-	return warnings
+	return notes
 }
 
 // timeTaken is the last line of a hunt. For a test it covers the whole command.

@@ -17,6 +17,7 @@ const (
 	verdictFail         = "FAIL"
 	verdictMissing      = "FAIL (unexpected pass)"
 	verdictInconclusive = "INCONCLUSIVE"
+	verdictError        = "ERROR"
 	verdictInterrupted  = "INTERRUPTED"
 )
 
@@ -40,6 +41,8 @@ func (v verdict) word() string {
 		return verdictInterrupted
 	case v.exit == exitInconclusive:
 		return verdictInconclusive
+	case v.exit == exitBadInput:
+		return verdictError
 	case v.exit != exitOK && v.missing:
 		return verdictMissing
 	case v.exit != exitOK:

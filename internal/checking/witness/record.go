@@ -50,8 +50,7 @@ type Record struct {
 
 	HasJudge bool `json:"has_judge,omitempty"`
 	HasCheck bool `json:"has_check,omitempty"`
-	Kit      bool `json:"kit,omitempty"`     // the workload is distsim's own, so each of its operations should succeed
-	Excused  bool `json:"excused,omitempty"` // the test allows that nothing succeeds, so it gets no warning
+	Kit      bool `json:"kit,omitempty"` // the workload is distsim's own, so each of its operations should succeed
 }
 
 // A Tally counts the operations of one kind.
@@ -96,7 +95,6 @@ func (r *Record) Plus(other *Record) *Record {
 	sum.HasJudge = r.HasJudge || other.HasJudge
 	sum.HasCheck = r.HasCheck || other.HasCheck
 	sum.Kit = r.Kit || other.Kit
-	sum.Excused = r.Excused || other.Excused
 	if other.Kindless {
 		sum.Operations, sum.Kindless = nil, true
 	}

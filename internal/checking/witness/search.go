@@ -55,7 +55,8 @@ func (s *Search) Run(record *Record) {
 	s.record = record
 	s.Known = New().Plus(s.Known)
 	s.noteProperties()
-	if history.Count(s.History).OK > 0 { // otherwise the test has a better message, or its checker looks at the world
+	onlyIncidental := len(s.Results) > 0 && !slices.ContainsFunc(s.Results, func(r checker.Result) bool { return !r.Evidence.Incidental })
+	if history.Count(s.History).OK > 0 && !onlyIncidental { // otherwise the test has a better message, or its checker looks at the world
 		record.Checker = max(record.Checker, Missing)
 	}
 	if len(s.sought) == 0 {
@@ -67,13 +68,17 @@ func (s *Search) Run(record *Record) {
 	}
 	s.search(s.History)
 	for _, name := range s.sought {
-		if record.Is(name, Found) {
+		if record.Is(name, Found) && !s.isIncidental(name) {
 			record.Checker = Found
 		}
 	}
 	if s.asked && !s.hung {
 		s.ask(slices.Clone(s.History)) // a checker that remembers its latest history is left with the true one
 	}
+}
+
+func (s *Search) isIncidental(property string) bool {
+	return slices.ContainsFunc(s.Results, func(r checker.Result) bool { return r.Property == property && r.Evidence.Incidental })
 }
 
 func (s *Search) noteProperties() {
@@ -87,7 +92,9 @@ func (s *Search) noteProperties() {
 			s.record.Raise(r.Property, Idle)
 		case r.Witnessed:
 			s.record.Raise(r.Property, Found)
-			s.record.Checker = Found
+			if !r.Evidence.Incidental {
+				s.record.Checker = Found
+			}
 		case !slices.Contains(s.sought, r.Property):
 			s.record.Raise(r.Property, max(Missing, s.Known.Properties[r.Property]))
 			s.sought = append(s.sought, r.Property)

@@ -5,9 +5,11 @@ import (
 	"maps"
 	"slices"
 	"strings"
+
+	"distsim/internal/doubt"
 )
 
-// CouldNotFail begins the warning about a checker without any witness.
+// CouldNotFail is the text of the doubt about a checker without any witness.
 const CouldNotFail = "the checker could not have failed, since no answer that it checks depends on another operation"
 
 // A summary names a gap only after so many chances, since fewer can miss by luck.
@@ -17,16 +19,20 @@ const (
 	manyRestarts = 3 // runs with one
 )
 
-// Warnings are the lines of a passing test's summary under that label.
-func (r *Record) Warnings() (lines []string) {
-	if r == nil || r.Excused {
+// Doubts are about a checker without any witness, and about the kinds of operations that a kit needs and that never succeed.
+func (r *Record) Doubts() (all doubt.List) {
+	if r == nil {
 		return nil
 	}
 	if r.Checker == Missing {
-		lines = append(lines, CouldNotFail,
-			"make sure that writes succeed, that clients record the reads that follow them, and that the checker compares their results")
+		const remedy = "make sure that writes succeed, that clients record the reads that follow them, and that the checker compares their results"
+		all.Add(doubt.New(doubt.CannotFail, remedy, CouldNotFail))
 	}
-	return append(lines, r.neverSucceeded(true)...)
+	for _, kind := range r.neverSucceeded(true) {
+		all.Add(doubt.New(doubt.NoSuccess, "make sure that the service performs "+kind+", and that the adapter reports its success",
+			"no %s succeeded", kind).With(" in a sample of %d", r.Operations[kind].Tried))
+	}
+	return all
 }
 
 // Gaps are the lines under "not tested", except for that on the properties in Untested.
@@ -34,7 +40,13 @@ func (r *Record) Gaps() (lines []string) {
 	if r == nil {
 		return nil
 	}
-	lines = r.neverSucceeded(false)
+	var kinds []string
+	for _, kind := range r.neverSucceeded(false) {
+		kinds = append(kinds, fmt.Sprintf("%s (a sample of %d)", kind, r.Operations[kind].Tried))
+	}
+	if len(kinds) > 0 {
+		lines = append(lines, "operations that never succeeded: "+strings.Join(kinds, ", "))
+	}
 	if r.Unasked != "" {
 		lines = append(lines, "whether the checker could have failed, since "+r.Unasked)
 	}
@@ -50,20 +62,12 @@ func (r *Record) Gaps() (lines []string) {
 	return lines
 }
 
-// neverSucceeded is a line on those kinds of operations that must succeed, or on the others.
+// neverSucceeded lists such kinds of operations among those that must succeed, or among the others.
 func (r *Record) neverSucceeded(required bool) []string {
-	var kinds []string
-	for _, kind := range slices.Sorted(maps.Keys(r.Operations)) {
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(r.Operations)), func(kind string) bool {
 		t := r.Operations[kind]
-		isRequired := r.Kit && !r.Excused && !t.Optional
-		if t.OK == 0 && t.Tried >= manyTries && isRequired == required {
-			kinds = append(kinds, fmt.Sprintf("%s (a sample of %d)", kind, t.Tried))
-		}
-	}
-	if len(kinds) == 0 {
-		return nil
-	}
-	return []string{"operations that never succeeded: " + strings.Join(kinds, ", ")}
+		return t.OK > 0 || t.Tried < manyTries || (r.Kit && !t.Optional) != required
+	})
 }
 
 // NotTested are all lines under that label, for a hunt that knows its properties only from the examined runs.
@@ -72,12 +76,6 @@ func (r *Record) NotTested() (lines []string) {
 		lines = []string{"properties that no examined run exercised: " + strings.Join(names, ", ")}
 	}
 	return append(lines, r.Gaps()...)
-}
-
-// Lines are all of them with their labels, for a summary that has no other lines under "not tested".
-func (r *Record) Lines() []string {
-	untested := r.NotTested()
-	return append(Labelled("warning", r.Warnings()), Labelled("not tested", untested)...)
 }
 
 // Labelled puts a label before the first of some lines, and indents the others.

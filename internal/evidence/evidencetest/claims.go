@@ -32,7 +32,7 @@ func (c *reader) claim(w *story.Wait) string {
 	case evidence.ThreadWaits:
 		return unless(c.thread(p.Node, p.Thread) != nil, "its node has no thread %d", p.Thread)
 	case evidence.OnlyLoopback:
-		named := func(port uint16) bool { return strings.Contains(w.Text, guests.OnlyLoopback(port)) }
+		named := func(port uint16) bool { return strings.Contains(w.Text, guests.OnlyLoopback(port).String()) }
 		return unless(slices.ContainsFunc(c.final.Node(p.Node).Loopback, named), "its node has no such port on localhost")
 	case evidence.HoldsMutex:
 		held := func(t guests.Thread) bool { return t.Holder == p.Thread }

@@ -74,7 +74,7 @@ func Summary(all []Tally, ran uint64) (lines []string) {
 		add("", "  "+t.seen(ran))
 		add("", "  reason: "+escape.Line(t.Reason))
 		if len(t.Narrower) > 0 {
-			add("", "  warning: this name may hide other bugs; replace it with those of these narrower names that you accept:")
+			add("", "  this broad name also accepts other bugs; replace it with those of these narrower names that you accept:")
 		}
 		for _, name := range t.Narrower {
 			add("", "    cause: "+escape.Line(name))

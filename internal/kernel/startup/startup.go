@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"time"
 
+	"distsim/internal/doubt"
 	"distsim/internal/semantics"
 )
 
@@ -71,8 +72,8 @@ type State struct {
 	// Unchecked lists the properties that the world cannot check and the settings that cannot apply, each with its reason.
 	Unchecked []string
 
-	// Warnings are those of a kit about this run.
-	Warnings []string
+	// Doubts are those that the builder of the world or a kit has about this run.
+	Doubts doubt.List
 
 	// RecipeName names the recipe that the fault planner follows. It is "" if the faults are listed, or the world has no themes.
 	RecipeName string

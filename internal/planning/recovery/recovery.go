@@ -22,13 +22,13 @@ const (
 // Properties lists those that need a Baseline.
 var Properties = []string{Probe, Recovers, KeepsWorking, Capacity, CallsEnd}
 
-// Rate begins the cause of a warning about a request whose rate stays far from that of the baseline.
+// Rate begins the cause of a tolerated finding about a request whose rate stays far from that of the baseline.
 const Rate = "rate"
 
-// LockWait is the cause of a warning about a long wait for a free lock.
+// LockWait is the cause of a tolerated finding about a long wait for a free lock.
 const LockWait = "lock-wait"
 
-// NewAddress begins the cause of a warning about a failure after a server has moved.
+// NewAddress begins the cause of a tolerated finding about a failure after a server has moved.
 const NewAddress = "new-address"
 
 // Checks are what the checks and the episodes of one run need to know of its test.

@@ -13,7 +13,7 @@ func TestHuntNeedsASuccessfulOperation(t *testing.T) {
 		allowed bool
 		seeds   uint64
 		exit    int
-	}{{true, 3, 0}, {false, 3, 1}, {false, 1, 0}} {
+	}{{true, 3, 0}, {false, 3, 3}, {false, 1, 0}} {
 		s := named("figure-8-own-term")
 		declare := s.Declare
 		s.Declare = func(v engine.Values) engine.Declaration {

@@ -63,7 +63,7 @@ func Hunt(t *testing.T, quick, whole, most int, s *engine.Scenario, params ...en
 
 // lacksOnlyCoverage reports whether a hunt failed although each of its runs passed.
 func lacksOnlyCoverage(r *engine.HuntReport) bool {
-	return r.Exit() == 1 && len(r.Failures) == 0 && r.Missing == 0 && r.Undecided == 0 && len(r.Stuck) == 0
+	return r.Exit() != 0 && len(r.Failures) == 0 && r.Missing == 0 && r.Undecided == 0 && len(r.Stuck) == 0
 }
 
 // ValuesOf are a scenario's parameters, some of them set.

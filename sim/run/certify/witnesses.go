@@ -60,7 +60,7 @@ func (e *examiner) lost(p faults.Plan) string {
 		return ""
 	}
 	lost := e.all.Lost(tested, e.property)
-	if e.outcomes.Vacuous() != "" && (lost != "" || tested == nil) {
+	if _, vacuous := e.outcomes.Vacuous(); vacuous && (lost != "" || tested == nil) {
 		return "no operation succeeded"
 	}
 	return lost

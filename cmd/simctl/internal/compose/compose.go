@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"distsim/cmd/simctl/internal/compose/project"
+	"distsim/internal/doubt"
 	"distsim/internal/guests"
 	"distsim/internal/guests/oci"
 	"distsim/internal/hunt"
@@ -67,7 +68,9 @@ func Open(ctx context.Context, p *project.Project, progress func(format string, 
 		build(w, p, nodes, newScheduler(w, templates, p.Check == ""))
 		jobs.serve(w)
 		state := w.Internals().State()
-		state.Unchecked = slices.Concat(state.Unchecked, idleFaults(p, cfg.Faults, w), idleSettings(p, cfg.Faults, w))
+		for _, setting := range slices.Concat(idleFaults(p, cfg.Faults, w), idleSettings(p, cfg.Faults, w)) {
+			state.Doubts.Add(doubt.New(doubt.UnusedSetting, "remove that setting, or give it a target", "the test cannot apply %s", setting))
+		}
 	}
 	return test, nil
 }

@@ -27,7 +27,7 @@ func configOf(p *project.Project) (simtest.Config, error) {
 	cfg.Quiet = p.Recovery
 	cfg.Date = p.Date
 	cfg.FileSystem = p.FileSystem
-	cfg.FailOnExceptions = p.FailOnExceptions
+	cfg.Accept, cfg.FailOnExceptions = p.Accept, p.FailOnExceptions
 	if p.CrashClients {
 		cfg = cfg.WithClientCrashes()
 	}

@@ -57,8 +57,8 @@ func requireHealth(t *testing.T, p *project.Project, want string) *simtest.Outco
 			t.Errorf("try %d: got %+v, want the failure %q", i, got, want)
 		}
 	}
-	if m := o.Result.World.Internals().Guest(uint32(server)); o.Failed() || len(m.Warnings) > 0 || len(m.Boots) != 2 {
-		t.Errorf("got the findings %v, the warnings %q and %d boots, want only 2 boots", o.Findings, m.Warnings, len(m.Boots))
+	if m := o.Result.World.Internals().Guest(uint32(server)); o.Failed() || len(m.Doubts) > 0 || len(m.Boots) != 2 {
+		t.Errorf("got the findings %v, the doubts %v and %d boots, want only 2 boots", o.Findings, m.Doubts, len(m.Boots))
 	}
 	return o
 }

@@ -9,7 +9,7 @@ import (
 	"distsim/sim"
 )
 
-// This file has the lines of a summary's `not tested` about the keys of x-sim that cannot apply to the project.
+// This file names the keys of x-sim that cannot apply to the project.
 
 // idleFaults names the listed kinds that can strike no node of a world.
 func idleFaults(p *project.Project, m faults.Model, w *sim.World) (lines []string) {
@@ -53,7 +53,7 @@ func idleSettings(p *project.Project, m faults.Model, w *sim.World) (lines []str
 	}
 	mayCrash := len(unprotected(m, w.Servers())) > 0 || p.CrashClients && hasClients
 	if p.FileSystem != "" && !(mayCrash && m.Allows("crash")) {
-		lines = append(lines, "what x-sim.file_system leaves after a power loss, since no node may crash")
+		lines = append(lines, "x-sim.file_system, which needs a node that may crash")
 	}
 	return lines
 }

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"distsim/faults"
+	"distsim/internal/doubt"
 	"distsim/internal/planning/matrix"
 	"distsim/sim"
 )
@@ -43,7 +44,7 @@ func TestEachListedFaultIsCountedOrNamed(t *testing.T) {
 		tallies := installed.Tally(model, nil)
 		for _, kind := range kinds {
 			counted := slices.ContainsFunc(tallies, func(x faults.Tally) bool { return string(x.Kind) == kind })
-			named := slices.ContainsFunc(w.Internals().State().Unchecked, func(line string) bool { return strings.HasPrefix(line, kind+" in ") })
+			named := slices.ContainsFunc(w.Internals().State().Doubts, func(d doubt.Doubt) bool { return strings.Contains(d.Text, "apply "+kind+" in ") })
 			if !counted && !named || counted && named && model.Protected == nil {
 				t.Errorf("with the keys %q, %s is counted: %v, and named: %v", keys, kind, counted, named)
 			}
@@ -55,12 +56,13 @@ func TestSettingsThatCannotApplyAreNamed(t *testing.T) {
 	for _, c := range []struct{ settings, keys, want string }{
 		{"crash_clients: true", "", "x-sim.crash_clients, which needs an unprotected client"},
 		{"crash_clients: true", "x-sim: {role: client}", ""},
-		{"file_system: xfs, faults: [-crash]", "", "what x-sim.file_system leaves after a power loss, since no node may crash"},
+		{"file_system: xfs, faults: [-crash]", "", "x-sim.file_system, which needs a node that may crash"},
 		{"file_system: xfs", "", ""},
 	} {
 		_, w := builtWith(t, c.settings, c.keys)
-		if got := strings.Join(w.Internals().State().Unchecked, "\n"); got != c.want {
-			t.Errorf("%s: got %q, want %q", c.settings, got, c.want)
+		got := w.Internals().State().Doubts
+		if got.Has(doubt.UnusedSetting) != (c.want != "") || !strings.Contains(fmt.Sprint(got), c.want) {
+			t.Errorf("%s: got %v, want %q", c.settings, got, c.want)
 		}
 	}
 }

@@ -13,6 +13,7 @@ import (
 
 	"distsim/cmd/simctl/internal/compose/project"
 	"distsim/faults"
+	"distsim/internal/doubt"
 	"distsim/internal/semantics"
 	"distsim/sim/history"
 	"distsim/sim/run"
@@ -32,12 +33,12 @@ func TestAClientWithoutACheckerIsOneOperation(t *testing.T) {
 	requireFailure(t, o, "exit", "suite exited with status 1", "1 failed")
 }
 
-func TestOperationsWithoutACheckerGetAWarning(t *testing.T) {
+func TestOperationsWithoutACheckerAreAnError(t *testing.T) {
 	const put = `for type in invoke ok; do echo '{"process":0,"type":"'$type'","f":"put","key":"a","value":1}' >>$SIM_HISTORY; done`
-	for check, warns := range map[string]bool{"": true, "kv": false} {
+	for check, doubted := range map[string]bool{"": true, "kv": false} {
 		p := projectOf(folder(t, nil), idle(), script("user", project.Client, put))
 		p.Check = check
-		if summary := strings.Join(runOf(t, p).Result.Coverage.Lines(), "\n"); strings.Contains(summary, "nothing checks them") != warns {
+		if summary := runOf(t, p).Result.Coverage.Doubts; summary.Has(doubt.NoChecker) != doubted {
 			t.Errorf("with the checker %q, the summary is\n%s", check, summary)
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/doubt"
 	"distsim/internal/evidence"
 	"distsim/internal/guests"
 	"distsim/internal/guests/container"
@@ -95,7 +96,7 @@ func (s *scheduler) Enter(stage startup.Stage) {
 	}
 	switch stage {
 	case startup.First:
-		s.warnOfSilence()
+		s.noteSilence()
 		s.begin(s.line.first)
 	case startup.Driving:
 		s.begin(s.line.drivers)
@@ -108,14 +109,14 @@ func (s *scheduler) Enter(stage startup.Stage) {
 	}
 }
 
-func (s *scheduler) warnOfSilence() {
+func (s *scheduler) noteSilence() {
 	if !s.AwaitsSetup() {
 		return
 	}
 	r := s.runners[slices.IndexFunc(s.runners, (*runner).setsUp)]
 	m := s.w.Internals().Guest(uint32(r.node.id))
-	m.Warnings = append(m.Warnings, fmt.Sprint(r.node.id, " has a command of its own, so its test commands waited for setup_complete, "+
-		"which no service signalled; signal that, or remove the command"))
+	m.Doubts.Add(doubt.New(doubt.Note, "signal that, or remove the command",
+		"%v has a command of its own, so its test commands waited for setup_complete, which no service signalled", r.node.id))
 }
 
 func (s *scheduler) Oldest() startup.Command {

@@ -197,9 +197,9 @@ func TestCommandsWaitForSetupComplete(t *testing.T) {
 			p.Services[0].Command = []string{"sh", "-c", c.own}
 		}
 		o := runOf(t, p)
-		warned := strings.Contains(strings.Join(o.Result.Coverage.Lines(), "\n"), "which no service signalled")
-		if at := operationOf(t, o, "first_a").InvokedAt; o.Failed() || at.Truncate(time.Second) != c.begins || warned != (c.begins == time.Minute) {
-			t.Errorf("%+v: first_a begins at %v, with a warning: %v; the findings are %v", c, at, warned, o.Findings)
+		noted := strings.Contains(fmt.Sprint(o.Result.Coverage.Doubts), "which no service signalled")
+		if at := operationOf(t, o, "first_a").InvokedAt; o.Failed() || at.Truncate(time.Second) != c.begins || noted != (c.begins == time.Minute) {
+			t.Errorf("%+v: first_a begins at %v, with a note: %v; the findings are %v", c, at, noted, o.Findings)
 		}
 	}
 }
@@ -315,7 +315,7 @@ func TestATestWhoseAssertionsAreNeverEvaluatedProvesNothing(t *testing.T) {
 		"true": false, setupComplete: false, loads + alwaysRecord("kept", true): false,
 	} {
 		o := runOf(t, projectOf(folder(t, nil), script("client", project.Client, text)))
-		if why := o.Result.Coverage.Vacuous(); strings.Contains(why, "no assertion was evaluated") != vacuous {
+		if why, found := o.Result.Coverage.Vacuous(); (found && strings.Contains(why.Text, "no assertion was evaluated")) != vacuous {
 			t.Errorf("%s: the reason is %q", text, why)
 		}
 	}

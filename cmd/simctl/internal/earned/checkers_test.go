@@ -48,7 +48,9 @@ func (o object) flaws() []flaw {
 func TestInChild(t *testing.T) {
 	name := os.Getenv(subjectVar)
 	run := func(system string, cfg simtest.Config, build func(*sim.World)) {
-		t.Run(system, func(t *testing.T) { simtest.Run(t, cfg, func(_ *testing.T, w *sim.World) { build(w) }) })
+		if !t.Run(system, func(t *testing.T) { simtest.Run(t, cfg, func(_ *testing.T, w *sim.World) { build(w) }) }) {
+			fmt.Println(failedLine)
+		}
 		fmt.Println(endOf + system)
 	}
 	if r, ok := checkers()[name]; ok {
@@ -68,7 +70,7 @@ func TestInChild(t *testing.T) {
 	}
 }
 
-const endOf = "the end of the system "
+const endOf, failedLine = "the end of the system ", "this system has failed its test"
 
 // summaries are what TestInChild prints for each system.
 func summaries(t *testing.T, subject string) map[string]string {
@@ -88,19 +90,18 @@ func summaries(t *testing.T, subject string) map[string]string {
 }
 
 var (
-	doubt      = regexp.MustCompile(`warning|not tested|FAIL|` + nothingLine)
+	remark     = regexp.MustCompile(`note  |not tested|FAIL|` + nothingLine)
 	moreChecks = regexp.MustCompile(`not tested .*; see service\..*\n\s*\n`) // which names another checker for locks, and no gap of this one
-	noProperty = regexp.MustCompile(nothingLine + `|checked     audit;`)
 )
 
 func isClean(summary string) bool {
-	return strings.Contains(summary, ": PASS") && !doubt.MatchString(moreChecks.ReplaceAllString(summary+"\n", ""))
+	return strings.Contains(summary, ": PASS") && !remark.MatchString(moreChecks.ReplaceAllString(summary+"\n", ""))
 }
 
 // exempt are the pairs that are left out of the law.
 var exempt = map[string]string{
 	"recorded.Checker:bank/no-reads-after-restart": "it only compares each total with the first, so nothing shows which answers after a restart it checks",
-	"rw-register:read-uncommitted/correct":         "the warning is true, since transactions of one step cannot violate this level",
+	"rw-register:read-uncommitted/correct":         "the doubt is true, since transactions of one step cannot violate this level",
 }
 
 func withoutExempt(name string, all []flaw) []flaw {
@@ -117,15 +118,16 @@ func (r row) failsAudit(f flaw) bool {
 // tells reports whether a summary names what is wrong with a flawed object.
 func (o object) tells(f flaw, summary string) bool {
 	has := func(text string) bool { return strings.Contains(summary, text) }
-	checksNothing := has(": PASS") && noProperty.MatchString(summary) && (has(witness.CouldNotFail) || has(idleLine))
+	inconclusive := has(": INCONCLUSIVE") && has(failedLine)
+	checksNothing := inconclusive && has(witness.CouldNotFail)
 	undecided := has(" inconclusive, seed ")
 	switch f {
 	case correct:
 		return isClean(summary)
 	case refusesAll:
-		return has("FAIL") && has(noSuccessLine)
+		return inconclusive && has(noSuccessLine)
 	case refusesWrites:
-		return checksNothing || undecided || o.isLock && has(noSuccessLine) || o.comparesReads && has(neverLine)
+		return checksNothing || undecided || o.isLock && inconclusive && has(noSuccessLine) || o.comparesReads && has(neverLine)
 	case refusesReads:
 		return checksNothing || (o.revealed || o.isLock) && has(neverLine) || undecided
 	case readsFirst:

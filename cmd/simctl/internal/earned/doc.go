@@ -1,5 +1,6 @@
 // Package earned tests the law that a pass is earned: no useless system gets a clean pass from a checker, a model of
-// simctl check or an invariant of package sim, and no correct system gets a warning.
+// simctl check or an invariant of package sim, and no correct system gets a doubt. Where the checker could not have failed,
+// the test must not pass at all.
 //
 // Each checker has an object, which is a correct service with the operations that the checker reads. A flaw makes any
 // object useless but leaves it safe, for example by refusing all writes. The law reads the lists of checkers, models and

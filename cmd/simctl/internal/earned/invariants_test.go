@@ -188,7 +188,7 @@ func TestNoUselessSystemPassesAnInvariant(t *testing.T) {
 				t.Run(s.name, func(t *testing.T) {
 					summary := said[s.name]
 					checked := isClean(summary) && strings.Contains(summary, "checked     "+property+";")
-					idle := strings.Contains(summary, idleLine+": "+property+"\n") && strings.Contains(summary, nothingLine)
+					idle := strings.Contains(summary, "the invariant "+property+" never had anything to check") && strings.Contains(summary, failedLine)
 					violated := s.deaf && strings.Contains(summary, "("+property+")\n") && strings.Contains(summary, ": FAIL") // the run went on until the bound
 					if s == healthy && !checked || s != healthy && !idle && !violated {
 						t.Errorf("the summary does not fit the system:\n%s", summary)

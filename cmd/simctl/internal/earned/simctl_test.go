@@ -99,13 +99,13 @@ func bothSubjects(t *testing.T, test func(t *testing.T, s subject, isGoTest bool
 
 func TestHuntSaysWhatItCouldNotFind(t *testing.T) {
 	bothSubjects(t, func(t *testing.T, s subject, isGoTest bool) {
-		want := map[flaw][]string{correct: nil, refusesWrites: {witness.CouldNotFail, "properties that no examined run exercised: linearizable", neverLine + ": write"}}
+		want := map[flaw][]string{correct: nil, refusesWrites: {"INCONCLUSIVE, " + witness.CouldNotFail, "Make sure that writes succeed", "--accept checker-cannot-fail"}}
 		if !isGoTest {
 			want[takeTurns], want[hidesLoss] = []string{racesLine}, []string{restartLine}
 		}
 		for f, texts := range want {
 			out, code := s.hunt(t, f, "--seeds", "1-20")
-			if code != 0 || f == correct && doubt.MatchString(out) {
+			if code != map[flaw]int{refusesWrites: 3}[f] || f == correct && remark.MatchString(out) {
 				t.Errorf("%s: exit %d\n%s", f, code, out)
 			}
 			for _, text := range texts {
@@ -114,10 +114,35 @@ func TestHuntSaysWhatItCouldNotFind(t *testing.T) {
 				}
 			}
 		}
+		out, code := s.hunt(t, refusesWrites, "--seeds", "1-20", "--accept", "checker-cannot-fail")
+		if code != 0 || !strings.Contains(out, "accepted    checker-cannot-fail") || !strings.Contains(out, neverLine+": write") {
+			t.Errorf("with --accept: exit %d\n%s", code, out)
+		}
+		if out, code := s.hunt(t, refusesWrites, "--seed", "1"); code != 0 {
+			t.Errorf("one seed: exit %d\n%s", code, out)
+		}
+		if !isGoTest {
+			return
+		}
+		if out, code := s.hunt(t, unjudged, "--seeds", "1-5"); code != 2 || !strings.Contains(out, "ERROR, clients record operations") {
+			t.Errorf("without a checker: exit %d\n%s", code, out)
+		}
 	})
 }
 
 var realTime = regexp.MustCompile(`"(wall_ns|cpu_ns|workers)": \d+`)
+
+func TestMergedShardsKeepTheirDoubts(t *testing.T) {
+	s, merge := subject{args: []string{"register"}}, []string{"merge"}
+	for _, shard := range []string{"1/2", "2/2"} {
+		out, _ := s.hunt(t, refusesWrites, "--seeds", "1-6", "--json", "--shard", shard)
+		merge = append(merge, filepath.Join(t.TempDir(), "shard.json"))
+		must(t, os.WriteFile(merge[len(merge)-1], []byte(out), 0o644))
+	}
+	if out, code := s.simctl(t, refusesWrites, merge...); code != 3 || !strings.Contains(out, witness.CouldNotFail) {
+		t.Errorf("exit %d\n%s", code, out)
+	}
+}
 
 // The seeds go beyond the first runs, which are all examined.
 func TestWitnessesDoNotDependOnWorkersOrShards(t *testing.T) {
@@ -277,11 +302,11 @@ func declarations() map[string]simtest.Config {
 	return map[string]simtest.Config{"nothing": constant(false), "witnessed": constant(true), "allowed": allowed}
 }
 
-func TestWarningCanBeAnswered(t *testing.T) {
+func TestDoubtCanBeAnswered(t *testing.T) {
 	said := summaries(t, declarationsSubject)
-	for name, want := range map[string]struct{ warns, checked bool }{"nothing": {true, false}, "witnessed": {false, true}, "allowed": {false, false}} {
+	for name, want := range map[string]struct{ fails, checked bool }{"nothing": {true, false}, "witnessed": {false, true}, "allowed": {false, false}} {
 		has := func(text string) bool { return strings.Contains(said[name], text) }
-		if !has(": PASS") || has("warning") != want.warns || has("checked     stays-zero") != want.checked || has(idleLine+": stays-zero") == want.checked {
+		if has(failedLine) != want.fails || has(witness.CouldNotFail) == want.checked || has("checked     stays-zero") != want.checked {
 			t.Errorf("%s: want %+v, got\n%s", name, want, said[name])
 		}
 	}

@@ -62,13 +62,13 @@ func (f *Finds) Finish(rep *scenarios.HuntReport) (first error) {
 	}
 	first = cmp.Or(first, f.saveCells(rep))
 	for i := range rep.Coverage.Tolerated {
-		first = cmp.Or(first, f.saveWarning(&rep.Coverage.Tolerated[i]))
+		first = cmp.Or(first, f.saveTolerated(&rep.Coverage.Tolerated[i]))
 	}
 	return first
 }
 
-// saveWarning writes the plan that shows a warning, if that is at hand.
-func (f *Finds) saveWarning(x *run.Tolerated) error {
+// saveTolerated writes the plan that shows such a failure, if that is at hand.
+func (f *Finds) saveTolerated(x *run.Tolerated) error {
 	if x.Plan == nil {
 		return nil
 	}
@@ -78,7 +78,7 @@ func (f *Finds) saveWarning(x *run.Tolerated) error {
 	if err != nil {
 		return err
 	}
-	file, err := f.storeExtra(x.Seed, "warning", x.Cause, text)
+	file, err := f.storeExtra(x.Seed, "tolerated", x.Cause, text)
 	if err != nil {
 		return err
 	}

@@ -27,6 +27,7 @@ func Merge(paths []string) (*scenarios.HuntReport, error) {
 			return nil, fmt.Errorf("%s: %w", path, err)
 		}
 		sum = cmp.Or(sum, rep)
+		sum.Internals().Restore(rep.Doubts.Standing)
 	}
 	slices.SortFunc(sum.Shards, func(a, b hunt.ShardRun) int { return cmp.Compare(a.Index, b.Index) })
 	bySeed := func(a, b scenarios.Failure) int { return cmp.Compare(a.Seed, b.Seed) }

@@ -118,10 +118,10 @@ func TestOnlyDigestsAreLeftOutOfTheComparison(t *testing.T) {
 	}
 }
 
-func TestThePlanOfAWarningReplacesNoOther(t *testing.T) {
+func TestThePlanOfAToleratedFailureReplacesNoOther(t *testing.T) {
 	_, f := saved(t, t.TempDir(), 3)
-	for _, c := range []struct{ plan, want string }{{"x", "a-1-warning-"}, {"y", "a.2-1-warning-"}, {"x", "a-1-warning-"}} {
-		file, err := f.storeExtra(1, "warning", "a cause", []byte(c.plan))
+	for _, c := range []struct{ plan, want string }{{"x", "a-1-tolerated-"}, {"y", "a.2-1-tolerated-"}, {"x", "a-1-tolerated-"}} {
+		file, err := f.storeExtra(1, "tolerated", "a cause", []byte(c.plan))
 		if err != nil || !strings.HasPrefix(filepath.Base(file), c.want) || string(contentOf(file)) != c.plan {
 			t.Errorf("the plan %s is not in %s…: got %s and the error %v", c.plan, c.want, file, err)
 		}

@@ -11,8 +11,7 @@ import (
 	"testing/fstest"
 
 	"distsim/cmd/simctl/internal/lab/watch"
-	"distsim/internal/advice"
-	"distsim/internal/checking/witness"
+	"distsim/internal/doubt"
 )
 
 func TestAssignedVariables(t *testing.T) {
@@ -54,7 +53,6 @@ func TestOnlyEarnedPassesAreSolved(t *testing.T) {
 		strings.TrimSuffix(pass, "0"):            NotSolved,
 		pass + " (the test skipped 3 of them)":   NotSolved,
 		pass + " without faults":                 NotSolved,
-		pass + "\n  warning     " + witness.CouldNotFail: NotSolved,
 	} {
 		var o Output
 		fmt.Fprintf(&o, "%s\n%s\n", text, watch.Finished)
@@ -66,8 +64,10 @@ func TestOnlyEarnedPassesAreSolved(t *testing.T) {
 
 func TestStudentsGetNoAdviceOnTheTest(t *testing.T) {
 	var o Output
-	fmt.Fprintf(&o, "--- FAIL: TestA\n    a_test.go:3: simtest: no operation succeeded\n        %s\n", advice.AllowNoSuccess.For(advice.GoTest))
-	if got := o.Result(false, 50); got.Reason != "no operation succeeded" || strings.Contains(got.Details, "AllowNoSuccess") {
+	v := doubt.Verdict{Standing: doubt.List{{Name: doubt.NoSuccess, Text: "no operation succeeded", Remedy: "reply to requests"}}}
+	fmt.Fprintf(&o, "--- FAIL: TestA\n    a_test.go:3: simtest: %s\n", strings.Join(v.Explain(50, doubt.InGo), "\n        "))
+	got := o.Result(false, 50)
+	if got.Reason != "Reply to requests." || !strings.Contains(got.Details, "no operation succeeded") || strings.Contains(got.Details, "Config.") {
 		t.Errorf("the reason is %q, and the details are:\n%s", got.Reason, got.Details)
 	}
 }

@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"distsim/cmd/simctl/internal/lab/watch"
-	"distsim/internal/checking/witness"
 	"distsim/internal/lazyregexp"
 )
 
@@ -20,8 +19,8 @@ const (
 
 var (
 	passedLine  = lazyregexp.New(`simtest: \S+: PASS, .* in (?:seed |seeds 1-)(\d+)$`)
-	failedLine  = lazyregexp.New(`simtest: \S+: FAIL \(see above\) after (?:seed |seeds 1-)(\d+)`)
-	summaryLine = lazyregexp.New(`simtest: \S+: (PASS|FAIL)`)
+	failedLine  = lazyregexp.New(`simtest: \S+: \w+ \(see above\) after (?:seed |seeds 1-)(\d+)`)
+	summaryLine = lazyregexp.New(`simtest: \S+: (PASS|FAIL|INCONCLUSIVE|ERROR)`)
 	messageLine = lazyregexp.New(`^\s+\w+\.go:\d+: (?:simtest: )?(.+)`)
 	crashLine   = lazyregexp.New(`^(panic|fatal error): .+`)
 	planLine    = lazyregexp.New(`^\s*replay: .*SIM_PLAN='?([^' ]+)`)
@@ -42,7 +41,6 @@ type Output struct {
 	hasFailed                bool
 	message, plan            string // of the first failure
 	changed                  string // a package variable
-	lacksWitness             bool
 	outOfMemory, finished    bool
 }
 
@@ -81,7 +79,6 @@ func (o *Output) readSummary(line string) {
 	failed, _ := strconv.Atoi(submatch(failedLine, line))
 	o.passedSeeds = max(o.passedSeeds, passed)
 	o.failedSeeds = cmp.Or(o.failedSeeds, failed)
-	o.lacksWitness = o.lacksWitness || strings.Contains(line, witness.CouldNotFail)
 }
 
 func (o *Output) readFailure(line string) {
@@ -130,8 +127,6 @@ func (o *Output) Result(passed bool, seeds int) Result {
 		r.Reason = "no seed ran: the tests were skipped, or none of them calls simtest.Run"
 	case !o.finished || o.passedSeeds < seeds:
 		r.Reason = fmt.Sprintf("the tests ended after %d of %d seeds", o.passedSeeds, seeds)
-	case o.lacksWitness:
-		r.Reason = "no result that the clients got depends on what they did before, so the test could not have failed; make sure that requests succeed and take effect"
 	default:
 		r.Verdict = Solved
 	}

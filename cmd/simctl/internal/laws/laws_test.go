@@ -84,7 +84,7 @@ func passes(t *testing.T, report *engine.HuntReport) {
 	}
 	summary := strings.Join(report.Test.Summary, "\n")
 	if report.Exit() != 0 {
-		t.Errorf("the exit status is %d: %s%s\n%s", report.Exit(), report.Reason, report.Test.Vacuous, summary)
+		t.Errorf("the exit status is %d: %s%v\n%s", report.Exit(), report.Reason, report.Doubts.Standing, summary)
 	}
 	named := strings.Join(report.Test.NotTested, " ")
 	for _, line := range report.Test.Summary {
@@ -106,11 +106,6 @@ func TestSweepCorrectServicesPass(t *testing.T) {
 			from, to := sweep.Few(t, 2, s.seeds(200), s.sampled(4))
 			report := huntedToASuccess(t, s.open(t), from, to)
 			passes(t, report)
-			for _, name := range s.Inapplicable {
-				if !strings.Contains(strings.Join(report.Test.Summary, "\n"), name) {
-					t.Errorf("the summary lacks %s: %q", name, report.Test.Summary)
-				}
-			}
 		})
 	}
 }

@@ -12,6 +12,7 @@ import (
 
 	"distsim/checker/txn"
 	"distsim/faults"
+	"distsim/internal/doubt"
 	"distsim/internal/kernel/names"
 	"distsim/scenarios"
 	"distsim/sim"
@@ -67,7 +68,8 @@ func Scenario() *scenarios.Scenario {
 		},
 		Declare: func(v scenarios.Values) scenarios.Declaration {
 			o := validOptions(v)
-			return scenarios.Declaration{Model: o.model(), Least: o.end(), Chaos: o.end(), Quiet: recovery + time.Minute, AllowNoSuccess: true}
+			return scenarios.Declaration{Model: o.model(), Least: o.end(), Chaos: o.end(), Quiet: recovery + time.Minute,
+				Accept: []string{string(doubt.NoSuccess)}} // each workload has its own rule for that
 		},
 		Config: func(scenarios.Values) sim.Config {
 			return sim.Config{Net: sim.NetConfig{Latency: sim.Fixed(pipeLatency)}}

@@ -3,13 +3,11 @@ package maelstrom
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 	"time"
 
 	"distsim/checker"
-	"distsim/internal/checking/witness"
 	"distsim/scenarios"
 	"distsim/sim"
 	"distsim/sim/history"
@@ -41,6 +39,10 @@ func (c *cluster) judge() ([]checker.Result, error) {
 	before, after := []checker.Result{succeeds}, slices.Concat(c.available(h), []checker.Result{c.wellFormed(h)}, extras)
 	results = slices.Concat(witnessed(before), results, witnessed(after))
 	results = c.loops.qualify(results)
+	for i := range results {
+		name := results[i].Property
+		results[i].Evidence.Incidental = IsExtra(name) || SpeaksForItself(name) || name == "availability"
+	}
 	slices.SortStableFunc(results, func(a, b checker.Result) int { return rank(a) - rank(b) })
 	return results, err
 }
@@ -51,23 +53,6 @@ func witnessed(results []checker.Result) []checker.Result {
 		results[i].Witnessed = true
 	}
 	return results
-}
-
-// Unwitnessed lists Maelstrom's own checks of a workload if none of them could have failed. record may be nil.
-func Unwitnessed(record *witness.Record) (names []string) {
-	if record == nil {
-		return nil
-	}
-	for _, name := range slices.Sorted(maps.Keys(record.Properties)) {
-		switch {
-		case IsExtra(name) || SpeaksForItself(name) || name == "availability":
-		case record.Is(name, witness.Found):
-			return nil
-		default:
-			names = append(names, name)
-		}
-	}
-	return names
 }
 
 func rank(r checker.Result) int {

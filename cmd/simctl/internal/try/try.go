@@ -97,10 +97,7 @@ func (c Command) once(ctx context.Context, program stdio.Program) (*Report, *sim
 		At: w.Now(), Hash: fmt.Sprintf("%016x", w.Hash()), Log: logOf(w.Trace()),
 		Unsupported: append([]string{}, slices.Compact(slices.Sorted(slices.Values(m.Unsupported)))...),
 	}
-	var doubts doubt.List
-	for _, text := range m.Warnings {
-		doubts.Add(doubt.Doubt{Name: doubt.Note, Text: text})
-	}
+	doubts := slices.Clone(m.Doubts)
 	switch v, name := w.Violations(), m.Programs[0].Name; {
 	case len(v) > 0 && v[0].Property == "error":
 		return nil, nil, guests.Trouble(v[0].Detail)

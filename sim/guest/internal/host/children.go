@@ -1,9 +1,9 @@
 package host
 
 import (
-	"fmt"
 	"time"
 
+	"distsim/internal/doubt"
 	"distsim/internal/guests"
 	"distsim/internal/guests/guesttrace"
 	"distsim/sim/guest/internal/system/wire"
@@ -55,7 +55,7 @@ func (n *node) onKilled(process int64, title string) bool {
 	k := c.sent[0]
 	if c.sent = c.sent[1:]; process == 0 {
 		n.proc.Logf("distsim: no child process has %q in its title, so none is killed", k.Title)
-		n.warn(fmt.Sprintf("had no child process with %q in its title for a fault to kill", k.Title))
+		n.raise(doubt.New(doubt.Note, "", "had no child process with %q in its title for a fault to kill", k.Title))
 		return true
 	}
 	n.proc.Logf(guesttrace.Killed+"process %d (%s)", process, title)

@@ -104,7 +104,7 @@ func (n *node) noteSharedWrite(m *wire.Message) {
 		return
 	}
 	if text := n.settings.Shared(n.disk.Changes(m)); text != "" {
-		n.machine.Caveats = guests.WithWarning(n.machine.Caveats, text)
+		n.machine.Caveats = guests.WithCaveat(n.machine.Caveats, text)
 	}
 }
 

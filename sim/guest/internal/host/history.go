@@ -9,6 +9,7 @@ import (
 
 	"distsim/internal/checking/jepsen"
 	"distsim/internal/checking/misuse"
+	"distsim/internal/doubt"
 	"distsim/internal/guests"
 	"distsim/sim/guest/internal/note"
 	"distsim/sim/guest/internal/system/wire"
@@ -102,7 +103,7 @@ func (n *node) checkSecrets(e *jepsen.Event) {
 	for _, secret := range n.settings.Secrets {
 		hasIt := func(v jepsen.JSON) bool { return strings.Contains(string(v), string(secret.Value)) }
 		if hasIt(e.Key) || hasIt(e.Value) || hasIt(e.Saw) {
-			n.warn("recorded the secret " + secret.Name + " in $SIM_HISTORY, so reports and plans may show it; record a digest in its place")
+			n.raise(doubt.New(doubt.BadRecording, "record a digest in its place", "recorded the secret %s in $SIM_HISTORY, so reports and plans may show it", secret.Name))
 		}
 	}
 }
@@ -121,10 +122,10 @@ func (n *node) invoke(thread int64, e *jepsen.Event) error {
 		return err
 	}
 	if meant := jepsen.Misspelled(e.F); meant != "" {
-		n.warn(fmt.Sprintf("recorded the operation %q, which the checkers of services do not read; did you mean %s?", e.F, meant))
+		n.raise(doubt.New(doubt.BadRecording, "call it "+meant+" if that was meant", "recorded the operation %q, which the checkers of services do not read", e.F))
 	}
 	if service := n.spec.Container; service != nil && service.NeedsAssertions {
-		n.warn("records operations, but nothing checks them; name a checker in x-sim.check")
+		n.raise(doubt.New(doubt.NoChecker, "name a checker in x-sim.check", "records operations, but nothing checks them"))
 	}
 	r.invoked++
 	c.op, c.invocation, c.input, c.write = ofLines|r.invoked, *e, input, r.writes
@@ -150,7 +151,8 @@ func (n *node) complete(e *jepsen.Event) (err error) {
 		return err
 	}
 	if c.write == n.recorder.writes && end.Outcome == history.OK {
-		n.warn("wrote both lines of an operation to $SIM_HISTORY at once, so its times may be wrong, and so may a verdict; flush the invocation before the request")
+		n.raise(doubt.New(doubt.BadRecording, "flush the invocation before the request",
+			"wrote both lines of an operation to $SIM_HISTORY at once, so its times may be wrong, and so may a verdict"))
 	}
 	c.op = 0
 	n.ops.end(c.number, &end)

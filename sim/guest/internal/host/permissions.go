@@ -21,7 +21,7 @@ func (n *node) forbidden(m *wire.Message) {
 	uid, gid := wire.OwnerIDs(m.N)
 	text := fmt.Sprintf("Docker would not let user %d of %s %s %.200q (owner %d:%d, mode %o), but permissions are not enforced here",
 		m.ID, n.spec.Name, m.Data, m.Name, uid, gid, m.Time)
-	n.machine.Caveats = guests.WithWarning(n.machine.Caveats, text)
+	n.machine.Caveats = guests.WithCaveat(n.machine.Caveats, text)
 }
 
 // knowsOwner reports whether a path is in the image or in a volume. Owners in a bind mount differ between machines.

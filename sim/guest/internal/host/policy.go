@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"time"
 
+	"distsim/internal/doubt"
 	"distsim/internal/evidence"
 	"distsim/internal/guests"
 	"distsim/internal/guests/container"
@@ -98,9 +99,9 @@ func (n *node) stayDown(what string) {
 	case m.Listened:
 		const why = "; it stays down, as its restart policy is on-failure"
 		what += why
-		n.warn("exited with status 0" + why)
+		n.raise(doubt.New(doubt.EarlyExit, "keep it in the foreground, or give it restart: always", "exited with status 0%s", why))
 	case !n.kernel.SettingUp():
-		n.warn("exited with status 0 once the clients had begun, and stayed down like a job; if it must keep running, give it x-sim: {role: server}")
+		n.raise(doubt.New(doubt.EarlyExit, "if it must keep running, give it x-sim: {role: server}", "exited with status 0 once the clients had begun, and stayed down like a job"))
 	}
 	n.halt(what)
 }

@@ -2,10 +2,9 @@ package host
 
 import (
 	"bytes"
-	"fmt"
 	"strings"
 
-	"distsim/internal/guests"
+	"distsim/internal/doubt"
 	"distsim/internal/lazyregexp"
 )
 
@@ -15,27 +14,28 @@ var servedPanic = lazyregexp.New(`(?s)http2?: panic serving \S*: (.*?)\n(gorouti
 // unquote undoes what a structured logger, such as slog, does to a message.
 var unquote = strings.NewReplacer(`\n`, "\n", `\t`, "\t", `\"`, `"`, `\\`, `\`)
 
-// checkRecovered warns if a write to the log reports such a panic. The program goes on, so it is no violation.
+// checkRecovered raises a doubt if a write to the log reports such a panic.
 func (n *node) checkRecovered(data []byte) {
-	if what := recoveredPanic(data); what != "" {
-		n.warn(what)
+	if d, found := recoveredPanic(data); found {
+		n.raise(d)
 	}
 }
 
-// recoveredPanic completes a sentence about the node that has logged data; "" if that reports no panic.
-func recoveredPanic(data []byte) string {
+// recoveredPanic is the doubt about the node that has logged data, if that reports a panic.
+func recoveredPanic(data []byte) (_ doubt.Doubt, found bool) {
 	if !bytes.Contains(data, []byte(": panic serving ")) {
-		return ""
+		return doubt.Doubt{}, false
 	}
 	m := servedPanic.FindStringSubmatch(string(data))
 	if m == nil {
 		m = servedPanic.FindStringSubmatch(unquote.Replace(string(data)))
 	}
 	if m == nil {
-		return ""
+		return doubt.Doubt{}, false
 	}
 	value := strings.Join(strings.Fields(m[1]), " ")
-	return fmt.Sprintf("had a panic in an HTTP handler%s%s%.200s", panicPlace(m[2]), guests.Recovered, value)
+	d := doubt.New(doubt.Exception, "replay that seed, whose log has the stack", "had a panic in an HTTP handler%s", panicPlace(m[2]))
+	return d.With(", which net/http recovered: %.200s", value), true
 }
 
 // panicPlace is " at main.go:41" for the program's innermost line below the first panic of a stack, or "".

@@ -23,15 +23,15 @@ net/http.HandlerFunc.ServeHTTP(0x0?, {0x765d28?, 0xc0000b?}, 0x0?)
 	net/http/server.go:2286 +0x29
 `
 	const first, second = "http: panic serving 10.0.1.1:32769: no \"k\"\n" + stack, "http2: panic serving 10.0.1.1:32769: no \"k\"\n" + stack
-	const warning = `had a panic in an HTTP handler at main.go:73, which net/http recovered: no "k"`
+	const told = `had a panic in an HTTP handler at main.go:73, which net/http recovered: no "k"`
 	for logged, want := range map[string]string{
-		"2024/01/01 00:00:00 " + first: warning,
-		second:                         warning,
-		`{"level":"INFO","msg":` + strconv.Quote(first) + "}\n": warning,
+		"2024/01/01 00:00:00 " + first: told,
+		second:                         told,
+		`{"level":"INFO","msg":` + strconv.Quote(first) + "}\n": told,
 		"a peer said: http: panic serving 10.0.1.1:1: boom\n":   "",
 		stack: "",
 	} {
-		if got := recoveredPanic([]byte(logged)); got != want {
+		if got, _ := recoveredPanic([]byte(logged)); got.Text+got.Detail != want {
 			t.Errorf("got %q, want %q, for\n%s", got, want, logged)
 		}
 	}

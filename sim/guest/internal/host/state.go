@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"distsim/internal/doubt"
 	"distsim/internal/guests"
 	"distsim/internal/guests/observed"
 	"distsim/sim/guest/internal/system/wire"
@@ -43,7 +44,7 @@ func (n *node) observed(event []byte) {
 	case wire.StateUnread:
 		n.machine.UnreadState = string(rest)
 		if n.state != nil {
-			n.warn("has states that the invariants did not see, since " + string(rest))
+			n.raise(doubt.New(doubt.Note, "", "has states that the invariants did not see, since %s", rest))
 		}
 	default:
 		n.logs.state = stateText{data: bytes.Clone(event), at: n.kernel.Now()}

@@ -54,7 +54,7 @@ func TestAssertionsThatAreNotRead(t *testing.T) {
 	wantOutcome(t, assertingRun(t, script, semantics.NativeAssertions.Before()), "[] /dev/antithesis")
 	wantOutcome(t, assertingRun(t, script, faults.Semantics, "ANTITHESIS_SDK_LOCAL_OUTPUT="), "[] /dev/antithesis")
 	r := assertingRun(t, `echo "$a$b" >>$file`, faults.Semantics, "ANTITHESIS_OUTPUT_DIR=/tmp")
-	wantParts(t, strings.Join(r.World.Internals().Guests()[0].Warnings, "|"), "n1 has ANTITHESIS_OUTPUT_DIR=/tmp, so the assertions")
+	wantParts(t, strings.Join(r.World.Internals().Guests()[0].Doubts.Strings(), "|"), "n1 has ANTITHESIS_OUTPUT_DIR=/tmp, so the assertions")
 }
 
 // listener is a console that keeps a program's output.

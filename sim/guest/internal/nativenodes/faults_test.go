@@ -32,10 +32,10 @@ func TestEndsOfTheFirstProcess(t *testing.T) {
 	wantOutcome(t, serve(t, sh.Node("-c", "echo up; kill -SEGV $$")), "up|up")
 }
 
-func TestTheCrashOfAChildIsAWarning(t *testing.T) {
+func TestTheCrashOfAChildIsADoubt(t *testing.T) {
 	r := serve(t, guest.Native(t, "sh").Node("-c", "sh -c 'kill -ABRT $$'"+stay))
 	wantParts(t, outcome(r), "SIGABRT", "thread 101 (sh)")
-	wantParts(t, fmt.Sprint(r.Coverage.Warnings), "n1 had a child process crash")
+	wantParts(t, fmt.Sprint(r.Coverage.Doubts), "n1 had a child process crash")
 	if len(r.Findings) > 0 {
 		t.Errorf("got %v, want no finding", r.Findings)
 	}
@@ -56,7 +56,7 @@ func TestBusyLoopInAShutdownEndsWithTheKill(t *testing.T) {
 	plan.Semantics = semantics.BusyShutdown.Since()
 	r := replay(t, node, plan)
 	wantOutcome(t, r, "up|bye|distsim: sh is in a busy loop, and does nothing more until it is killed|up")
-	wantParts(t, fmt.Sprint(r.Coverage.Warnings), "n1 had a busy loop after SIGTERM")
+	wantParts(t, fmt.Sprint(r.Coverage.Doubts), "n1 had a busy loop after SIGTERM")
 	if again := replay(t, node, plan); again.Hash != r.Hash {
 		t.Errorf("the hashes are %x and %x", r.Hash, again.Hash)
 	}

@@ -132,9 +132,9 @@ func TestMalformedLinesAreErrorsOfTheTest(t *testing.T) {
 	wantParts(t, fmt.Sprint(err), "sh on n1 wrote", "it is a server", "AddClient", "x-sim: {role: client}")
 }
 
-func TestWarningsAboutLines(t *testing.T) {
+func TestDoubtsAboutLines(t *testing.T) {
 	r := recording{client: `printf '%s\n' "$a$b" "$ok" >>$h; line 0 invoke sumbit`}.mustRun(t)
-	wantParts(t, strings.Join(r.World.Internals().Guests()[0].Warnings, "|"), "wrote both lines of an operation", `"sumbit"`, "did you mean submit?", "it had open operations")
+	wantParts(t, strings.Join(r.World.Internals().Guests()[0].Doubts.Strings(), "|"), "wrote both lines of an operation", `"sumbit"`, "call it submit", "it had open operations")
 }
 
 func TestRuleHistoryFile(t *testing.T) {

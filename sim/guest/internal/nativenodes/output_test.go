@@ -58,8 +58,8 @@ func TestASupervisorDoesNotHideAFailedStart(t *testing.T) {
 		defer w.Close()
 		id := w.AddServer(sh.Node("-c", script))
 		w.RunUntil(sim.Time(1500 * time.Millisecond))
-		if got := strings.Join(w.Internals().Guest(uint32(id)).Warnings, "|"); got != want {
-			t.Errorf("%s: got the warnings %q, want %q", script, got, want)
+		if got := strings.Join(w.Internals().Guest(uint32(id)).Doubts.Strings(), "|"); got != want {
+			t.Errorf("%s: got the doubts %q, want %q", script, got, want)
 		}
 	}
 }

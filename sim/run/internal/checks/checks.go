@@ -67,7 +67,7 @@ type Checker struct {
 
 	passes, bestPasses int // of the probe in a row: the latest number, and the highest in the current check
 
-	oddWhenIdle, doubled []Warning
+	oddWhenIdle, doubled []Oddity
 
 	ended []string // the keys of the routines that end without faults too
 	asked []question

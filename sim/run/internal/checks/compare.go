@@ -189,11 +189,11 @@ func (c *Checker) usually(r *recovery.Routine) string {
 	return fmt.Sprintf("it comes within %v of the load", c.baseline.Idle)
 }
 
-// A Warning is about a rate that stays far from that of the baseline.
-type Warning struct{ Cause, Text string }
+// An Oddity is a rate that stays far from that of the baseline.
+type Oddity struct{ Cause, Text string }
 
 // oddRates compares the requests of idle servers in a span with those of the baseline, where that has a steady rate.
-func (c *Checker) oddRates(s span) (all []Warning) {
+func (c *Checker) oddRates(s span) (all []Oddity) {
 	for _, k := range c.watch.order {
 		usual := c.baseline.Rates[k.Key]
 		if usual == nil && k.sent[0].from.IsServer() && !k.housekeeping {
@@ -207,7 +207,7 @@ func (c *Checker) oddRates(s span) (all []Warning) {
 		if moved := 2*max(gotAll-wantAll, wantAll-gotAll) < max(got-want, want-got); !odd || moved {
 			continue
 		}
-		all = append(all, Warning{recovery.Rate + ": " + k.Name, fmt.Sprintf("%v after the faults healed, idle servers have %s %s in %v; without faults they have it %s",
+		all = append(all, Oddity{recovery.Rate + ": " + k.Name, fmt.Sprintf("%v after the faults healed, idle servers have %s %s in %v; without faults they have it %s",
 			time.Duration(s.To-c.healed).Round(time.Second), quoted(k.Text, k.Name), plural(got, "time"), time.Duration(s.To-s.From).Round(time.Second), plural(want, "time"))})
 	}
 	return all
@@ -226,7 +226,7 @@ func (c *Checker) rateOf(s span, kinds ...*kind) (got, want int, odd bool) {
 	return got, want, 4*high >= 7*low && high-low >= leastDifference // a task that runs twice must count
 }
 
-// compareRates follows a load. If a rate was odd in a short idle time, it warns of those that are in one of full length. It
+// compareRates follows a load. If a rate was odd in a short idle time, it notes those that are in one of full length. It
 // also waits that long if it is cheap, as a short time says little about a slow task.
 func (c *Checker) compareRates(short span) bool {
 	const cheapWork = 250_000

@@ -48,7 +48,7 @@ func (x *watch) fewestCalls(rounds []span) int {
 	return slices.Min(calls)
 }
 
-// compareRounds follows the passes of the probe, and warns of the requests that each has doubled. It does not change the run.
+// compareRounds follows the passes of the probe, and notes the requests that each has doubled. It does not change the run.
 func (c *Checker) compareRounds() {
 	b := c.baseline
 	if c.probe == 0 || b.Passes < 2 || c.passes < b.Passes || len(c.doubled) > 0 {
@@ -71,17 +71,17 @@ func (c *Checker) compareRounds() {
 			const text = "%v after the faults healed, each run of the probe makes servers send %s like %s, against %d without faults, " +
 				"so work may be done twice, unless their number grows with the data"
 			ago := time.Duration(c.World.Now() - c.healed).Round(time.Second)
-			c.doubled = append(c.doubled, Warning{recovery.Rate + ": " + k.Name,
+			c.doubled = append(c.doubled, Oddity{recovery.Rate + ": " + k.Name,
 				fmt.Sprintf(text, ago, plural(got.Requests, "request"), quoted(k.sent[len(k.sent)-1].text, k.Name), usual.Requests)})
 		}
 	}
 }
 
-// Warnings lists those of the attempt, one for each cause.
-func (c *Checker) Warnings() []Warning {
+// Oddities lists those of the attempt, one for each cause.
+func (c *Checker) Oddities() []Oddity {
 	all := slices.Clone(c.oddWhenIdle)
 	for _, x := range c.doubled {
-		if !slices.ContainsFunc(all, func(other Warning) bool { return other.Cause == x.Cause }) {
+		if !slices.ContainsFunc(all, func(other Oddity) bool { return other.Cause == x.Cause }) {
 			all = append(all, x)
 		}
 	}

@@ -13,7 +13,15 @@ var (
 )
 
 // patience is how many milliseconds a run waits for the others to end.
-const patience = 20
+func (w *Watch) patience() int {
+	switch {
+	case w.World.Seed() <= firstSeeds:
+		return 200
+	case w.Depth >= Messages:
+		return 20
+	}
+	return 0
+}
 
 // Enter precedes the building of the world.
 func (w *Watch) Enter() {
@@ -40,7 +48,7 @@ func (w *Watch) alone(read func()) {
 	defer w.Enter()
 	entrance.Lock()
 	defer entrance.Unlock()
-	for i := 0; w.Depth >= Messages && i < patience && active.Load() > 0; i++ {
+	for i := 0; i < w.patience() && active.Load() > 0; i++ {
 		time.Sleep(time.Millisecond)
 	}
 	w.crowded = active.Load() > 0

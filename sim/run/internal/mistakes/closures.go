@@ -5,6 +5,7 @@ import (
 	"sync"
 	"unsafe"
 
+	"distsim/internal/doubt"
 	"distsim/sim"
 	"distsim/sim/run/internal/mistakes/source"
 )
@@ -15,9 +16,9 @@ type boot struct {
 	incarnation int
 }
 
-var closureWarnings sync.Map // strings, by the address of the code
+var closureDoubts sync.Map // doubt.List, by the address of the code
 
-// noteClosures warns of a closure with state that two boots of servers have got. Reflection cannot read what a
+// noteClosures looks for a closure with state that two boots of servers have got. Reflection cannot read what a
 // closure has captured, so its address shows that it is shared, and its source that it changes.
 func (w *Watch) noteClosures(id sim.NodeID, node any) {
 	if w.Depth < Memory {
@@ -34,18 +35,19 @@ func (w *Watch) noteClosures(id sim.NodeID, node any) {
 		if first, ok := w.closures[closure]; !ok {
 			w.closures[closure] = this
 		} else if first != this {
-			w.warnOfClosure(fn.Pointer())
+			w.checkClosure(fn.Pointer())
 		}
 	}
 }
 
-func (w *Watch) warnOfClosure(code uintptr) {
-	text, ok := closureWarnings.Load(code)
+func (w *Watch) checkClosure(code uintptr) {
+	known, ok := closureDoubts.Load(code)
 	if !ok {
-		text, _ = closureWarnings.LoadOrStore(code, source.SharedClosure(code))
+		known, _ = closureDoubts.LoadOrStore(code, source.SharedClosure(code))
 	}
-	if text != "" {
-		w.warn(text.(string))
+	for _, d := range known.(doubt.List) {
+		d.Name = doubt.SharedMemory // only some runs are watched for it
+		w.Doubts.Add(d)
 	}
 }
 

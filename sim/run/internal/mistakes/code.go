@@ -44,9 +44,7 @@ func (w *Watch) readCode(node any, build func() sim.Node, server bool) (goroutin
 	report := known.(*source.Report)
 	w.goroutines = w.goroutines || report.Goroutines
 	w.locks = w.locks || report.Locks
-	for _, text := range report.Warnings {
-		w.warn(text)
-	}
+	w.Doubts.Add(report.Doubts...)
 	return report.Goroutines
 }
 

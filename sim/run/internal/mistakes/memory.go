@@ -1,21 +1,21 @@
 package mistakes
 
 import (
-	"fmt"
 	"reflect"
 
+	"distsim/internal/doubt"
 	"distsim/sim"
 )
 
 // memory has the regions that constructors have given to servers. One that is given twice and also changes is a
 // mistake, or a test's own recorder. One that never changes is configuration.
 type memory struct {
-	given  map[span]*gift
-	before map[span]*gift // those of the latest watched run
-	shared []*gift
-	boots  int
-	next   uint64 // the event after which the shared ones are compared again
-	warned bool
+	given   map[span]*gift
+	before  map[span]*gift // those of the latest watched run
+	shared  []*gift
+	boots   int
+	next    uint64 // the event after which the shared ones are compared again
+	changed bool
 }
 
 type gift struct {
@@ -23,19 +23,19 @@ type gift struct {
 	sum     uint64
 	to      sim.NodeID // the first; 0: a server of an earlier run
 	build   func() sim.Node
-	sharing sharing // "": it was given once
+	sharing *sharing // nil: it was given once
 }
 
-// A sharing is a format for a warning, with a field and a constructor.
-type sharing string
+// A sharing has the format of a doubt, with a field and a constructor, and its remedy.
+type sharing struct{ format, remedy string }
 
-const (
-	byBoots sharing = "%v outlives a crash, which hides lost data: the constructor (%s) gives the same memory to every boot; " +
-		"create the node with its maps and slices inside the constructor, and save state with env.File"
-	byNodes sharing = "servers share %v and change it, which bypasses the network and crashes: the constructor (%s) gives them the same memory; " +
-		"create or clone it inside the constructor"
-	byRuns sharing = "%v is state shared between runs, and outlives crashes: the constructor (%s) gives the same memory to every run; " +
-		"create the node with its maps and slices inside the constructor"
+var (
+	byBoots = &sharing{"%v outlives a crash, which hides lost data: the constructor (%s) gives the same memory to every boot",
+		"create the node with its maps and slices inside the constructor, and save state with env.File"}
+	byNodes = &sharing{"servers share %v and change it, which bypasses the network and crashes: the constructor (%s) gives them the same memory",
+		`create or clone that memory inside the constructor, or tag a field that is meant to be shared with sim:"shared"`}
+	byRuns = &sharing{"%v is state shared between runs, and outlives crashes: the constructor (%s) gives the same memory to every run",
+		"create the node with its maps and slices inside the constructor"}
 )
 
 // latest is memory.given of the latest watched run. It is used only within Watch.alone.
@@ -46,7 +46,7 @@ const mostBoots = 16
 
 func (w *Watch) noteMemory(id sim.NodeID, node any, build func() sim.Node) {
 	m := &w.memory
-	if w.Depth < Memory || m.warned || m.boots == mostBoots || !traitsOf(reflect.TypeOf(node)).refers {
+	if w.Depth < Memory || m.changed || m.boots == mostBoots || !traitsOf(reflect.TypeOf(node)).refers {
 		return
 	}
 	m.boots++
@@ -76,7 +76,7 @@ func (m *memory) give(to sim.NodeID, regions []region, build func() sim.Node) {
 			m.given[r.span] = g
 		}
 		switch {
-		case to == 0 || g.sharing != "":
+		case to == 0 || g.sharing != nil:
 			continue
 		case g.to == 0 || m.before[r.span] != nil:
 			g.sharing = byRuns
@@ -94,7 +94,7 @@ func (m *memory) give(to sim.NodeID, regions []region, build func() sim.Node) {
 
 // afterEvent compares ever less often. The end alone would miss state that returns to where it began, such as a lock.
 func (w *Watch) afterEvent(*sim.World, sim.NodeID) {
-	if events := w.World.Events(); events >= w.memory.next && !w.memory.warned {
+	if events := w.World.Events(); events >= w.memory.next && !w.memory.changed {
 		w.memory.next = events + events/4 + 1
 		w.alone(w.compareShared)
 	}
@@ -103,8 +103,8 @@ func (w *Watch) afterEvent(*sim.World, sim.NodeID) {
 func (w *Watch) compareShared() {
 	for _, g := range w.memory.shared {
 		if sum := g.digest(); sum != g.sum && sum != 0 && g.sum != 0 {
-			w.memory.warned = true
-			w.warn(fmt.Sprintf(string(g.sharing), g.field, placeOf(g.build)))
+			w.memory.changed = true
+			w.Doubts.Add(doubt.New(doubt.SharedMemory, g.sharing.remedy, g.sharing.format, g.field, placeOf(g.build)))
 			return
 		}
 	}

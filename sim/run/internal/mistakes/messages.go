@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"distsim/internal/doubt"
 	"distsim/internal/self"
 	"distsim/sim"
 )
@@ -141,15 +142,16 @@ func (m *messages) findKeeper(p *parcel) {
 	}
 }
 
-// prove only warns of a change behind a pointer, which may be that of a cache, or of a field that only one node reads.
+// prove only doubts a change behind a pointer, which may be that of a cache, or of a field that only one node reads.
 func (m *messages) prove(p *parcel, how string) {
 	const remedy = `messages are passed by reference, so send and keep copies, or tag a field that is harmless with sim:"shared"`
 	if p.pointed {
-		m.warn(fmt.Sprintf("nodes share %v through a message (%s), and one changes it; %s", p.field, p.place(), remedy))
+		m.Doubts.Add(doubt.New(doubt.SharedMemory, remedy, "nodes share %v through a message (%s), and one changes it", p.field, p.place()))
 		return
 	}
-	m.Frozen = fmt.Sprintf("two nodes share a message: %v sent %v (%s), and %s; %s", p.from, p.field, p.place(), how, remedy)
-	m.warn(m.Frozen)
+	d := doubt.New(doubt.SharedMemory, remedy, "two nodes share a message: %v sent %v (%s), and %s", p.from, p.field, p.place(), how)
+	m.Doubts.Add(d)
+	m.Frozen = d.String()
 }
 
 // place is the line that sent the message.

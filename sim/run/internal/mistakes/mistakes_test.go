@@ -36,9 +36,9 @@ func mustRun(t *testing.T, build func(*sim.World)) *run.Result {
 	return r
 }
 
-func warningsOf(r *run.Result) (text string) {
-	for _, w := range r.Coverage.Warnings {
-		text += w.Text + "\n"
+func doubtsOf(r *run.Result) (text string) {
+	for _, d := range r.Coverage.Doubts {
+		text += d.String() + "\n"
 	}
 	return text
 }
@@ -65,7 +65,7 @@ type example struct {
 	want  string
 }
 
-func TestWarnings(t *testing.T) {
+func TestDoubts(t *testing.T) {
 	same, byKey, slots, shared := &counter{}, map[string]int{"a": 1}, []int{1}, newLedger()
 	peers, captured := []sim.NodeID{1, 2}, 0
 	capturing := func(*sim.Env) { captured++ }
@@ -94,7 +94,7 @@ func TestWarnings(t *testing.T) {
 		{"joined goroutine", ticking(sendsAndWaits), "starts a goroutine @"},
 	} {
 		r := mustRun(t, x.build)
-		matches(t, x.name, warningsOf(r), x.want)
+		matches(t, x.name, doubtsOf(r), x.want)
 		matches(t, x.name, findingsOf(r), "")
 	}
 }
@@ -108,7 +108,7 @@ func TestRepeatNamesStateOfTheFirstRun(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	matches(t, "second run", warningsOf(second), "counter.n is state shared between runs")
+	matches(t, "second run", doubtsOf(second), "counter.n is state shared between runs")
 }
 
 func TestSharedMessages(t *testing.T) {

@@ -122,6 +122,6 @@ func TestStateBehindArgumentsAndClosures(t *testing.T) {
 		{"closure that only writes", ticking(tallying(new(int))), ""},
 		{"closure shared on purpose", servers(2, func() sim.Node { return &taggedTicker{ticker{onPurpose}} }), ""},
 	} {
-		matches(t, x.name, warningsOf(mustRun(t, x.build)), x.want)
+		matches(t, x.name, doubtsOf(mustRun(t, x.build)), x.want)
 	}
 }

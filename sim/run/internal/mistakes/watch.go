@@ -14,10 +14,10 @@ import (
 	"path"
 	"reflect"
 	"runtime"
-	"slices"
 	"sync/atomic"
 	"unsafe"
 
+	"distsim/internal/doubt"
 	"distsim/sim"
 )
 
@@ -30,12 +30,15 @@ const (
 	Messages
 )
 
+// firstSeeds are always watched for shared memory, and wait for parallel runs to make room.
+const firstSeeds = 7
+
 // DepthOf is that of a seed's first run. The shares are prime, so that they meet every recipe.
 func DepthOf(seed uint64) Depth {
 	switch {
 	case seed%509 == 4:
 		return Messages
-	case seed%7 == 1 || seed < 8:
+	case seed%7 == 1 || seed <= firstSeeds:
 		return Memory
 	}
 	return Code
@@ -43,9 +46,9 @@ func DepthOf(seed uint64) Depth {
 
 // Found is what a Watch has seen.
 type Found struct {
-	Warnings []string // each with the place and the remedy
-	Frozen   string   // the one about a changed message, which is proved; "" if there is none
-	Servers  []any    // the nodes of their first boots
+	Doubts  doubt.List
+	Frozen  string // the proof that a message was changed; "" if there is none
+	Servers []any  // the nodes of their first boots
 }
 
 // A Watch looks at one run.
@@ -84,12 +87,6 @@ func (w *Watch) Boot(id sim.NodeID, node any, build func() sim.Node) (goroutines
 		w.noteMemory(id, node, build)
 	}
 	return goroutines
-}
-
-func (w *Watch) warn(text string) {
-	if !slices.Contains(w.Warnings, text) {
-		w.Warnings = append(w.Warnings, text)
-	}
 }
 
 // placeOf is the file and line of a function.

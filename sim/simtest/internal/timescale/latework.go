@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"distsim/checker"
+	"distsim/internal/doubt"
 	"distsim/internal/guests"
 	"distsim/sim"
 	"distsim/sim/history"
@@ -121,7 +122,7 @@ func auditedLength(system run.System, test Test, start sim.Time) time.Duration {
 
 // auditedWithin is auditedLength with a limit. ends is false if the audit still misses something then.
 func auditedWithin(limit time.Duration, system run.System, test Test, start sim.Time) (length time.Duration, ends bool) {
-	system.Audit, system.Quiet, system.Settle, system.AllowNoSuccess = test.Audit, limit, -1, true
+	system.Audit, system.Quiet, system.Settle, system.Accept = test.Audit, limit, -1, doubt.OfAllowNoSuccess()
 	system.Build = func(s *run.Setup) {
 		test.Build(s.World)
 		s.Judge = test.Judge(s.World)

@@ -223,15 +223,15 @@ func TestRecoveryIsComparedWithTheBaseline(t *testing.T) {
 	}
 }
 
-func TestARateThatStaysLowIsAWarning(t *testing.T) {
-	for mode, want := range map[string]string{"bug": "without faults they have it 48 times", "": "!warning"} {
+func TestARateThatStaysLowIsTolerated(t *testing.T) {
+	for mode, want := range map[string]string{"bug": "without faults they have it 48 times", "": "!tolerated"} {
 		r := runPlan(t, withChores(t, "backoff", mode), withOutage(time.Minute))
 		wantCauses(t, r)
 		check(t, strings.Join(r.Coverage.Lines(), "\n"), want)
 	}
 }
 
-func TestAFallbackThatSucceedsIsAWarning(t *testing.T) {
+func TestAFallbackThatSucceedsIsTolerated(t *testing.T) {
 	r := runPlan(t, withChores(t, "fallback"), withOutage(time.Minute))
 	wantCauses(t, r)
 	check(t, strings.Join(r.Coverage.Lines(), "\n"), "`GET /status` 48 times")

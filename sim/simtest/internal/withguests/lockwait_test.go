@@ -54,7 +54,7 @@ var passenger = guest.Func(func() {
 	})
 })
 
-func TestAMissedWakeupIsAWarningWithAPlan(t *testing.T) {
+func TestAMissedWakeupIsToleratedWithAPlan(t *testing.T) {
 	replay(t, simtest.Config{}, backends()) // it skips the test where Node would panic
 	hold := faults.Entry{Fault: faults.HoldConnection{Connection: faults.Connection{Contains: "await"}}, For: 4 * time.Second}
 	for mode, want := range map[string]string{"bug": "for a free lock", "correct": "!for a free lock"} {

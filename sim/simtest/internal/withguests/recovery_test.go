@@ -16,6 +16,7 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/advice"
+	"distsim/internal/doubt"
 	"distsim/internal/failure/cause"
 	"distsim/internal/hunt"
 	"distsim/internal/planning/matrix"
@@ -322,20 +323,29 @@ func TestAStoppedPollIsTold(t *testing.T) {
 	check(t, fmt.Sprint(recorded.Stories()[0].Steps), "the poller gives up", "about when the request was next due")
 }
 
-func TestWarningsHavePlansThatFail(t *testing.T) {
-	for _, c := range []struct {
-		quirk string
-		want  string
-	}{
-		{"panics", "exception: panic"},
-		{"waits", "keeps-working: GET poll is no longer sent"},
-	} {
-		test := gated(t, true, nil, c.quirk)
-		warnings := runSeed(t, test, randomSeed(1, test)).Coverage.Tolerated
-		if len(warnings) != 1 || warnings[0].Cause != c.want {
-			t.Fatalf("%s: got the warnings %+v, want only %q", c.quirk, warnings, c.want)
-		}
-		wantCauses(t, runPlan(t, test, *warnings[0].Plan), c.want)
+func TestAToleratedFailureHasAPlanThatFails(t *testing.T) {
+	const want = "keeps-working: GET poll is no longer sent"
+	test := gated(t, true, nil, "waits")
+	tolerated := runSeed(t, test, randomSeed(1, test)).Coverage.Tolerated
+	if len(tolerated) != 1 || tolerated[0].Cause != want {
+		t.Fatalf("got %+v, want only %q", tolerated, want)
+	}
+	wantCauses(t, runPlan(t, test, *tolerated[0].Plan), want)
+}
+
+func TestAnExceptionFailsUnlessItIsAccepted(t *testing.T) {
+	const want = "exception: panic"
+	test := gated(t, true, nil, "panics")
+	seed := faults.Plan{Version: faults.Version, Seed: uint64(randomSeed(1, test))}
+	r := runPlan(t, test, seed)
+	wantCauses(t, r, want)
+	wantCauses(t, runPlan(t, test, r.Plan), want)
+	r, err := test.Run(seed, run.Options{Accept: doubt.Accepted{"exception"}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if wantCauses(t, r); !r.Coverage.Doubts.Has(doubt.Exception) {
+		t.Errorf("got the doubts %v, want the accepted exception", r.Coverage.Doubts)
 	}
 }
 

@@ -168,7 +168,7 @@ func TestSummaryTellsWhenTheServiceAnswered(t *testing.T) {
 	summary := func(cfg simtest.Config) string {
 		return strings.Join(try(t, cfg, 1, backends([]string{"sleep 450ms"})).Result.Coverage.Lines(), "\n")
 	}
-	check(t, summary(simtest.Config{}), "waited for the service until 0.451s", "!warning")
+	check(t, summary(simtest.Config{}), "waited for the service until 0.451s", "!note  ")
 	check(t, summary(simtest.Config{Script: []faults.Entry{}}), "5 of 10 operations failed before the service first answered at 500ms", "!waited")
 }
 

@@ -130,31 +130,35 @@ func summed(t *testing.T, cfg simtest.Config, actions ...string) *run.Coverage {
 	return &sum
 }
 
+// doubted is all that a summary says of some coverage, with the names of its doubts.
+func doubted(c *run.Coverage) string {
+	lines := c.Lines()
+	for _, d := range c.AllDoubts(run.Suspects) {
+		lines = append(lines, fmt.Sprint("doubt ", d.Name, ": ", d))
+	}
+	return strings.Join(lines, "\n")
+}
+
 func TestRunsThatCheckNothingAreVacuous(t *testing.T) {
 	cfg := standard()
-	check(t, summed(t, cfg, "certificate").Vacuous(), "no operation succeeded in 2 runs", "x509", "Config.Date")
-	check(t, summed(t, cfg, "ok", "refused,refused").Vacuous(), "c2 had 4 operations in 2 runs, and none succeeded", "dial 10.0.0.1:")
-	if why := summed(t, cfg, "ok,refused", "wait").Vacuous(); why != "" {
-		t.Errorf("one client succeeds, and the other has no operations, but: %s", why)
-	}
+	check(t, doubted(summed(t, cfg, "certificate")), "no-success: no operation succeeded in 2 runs", "x509", "Config.Date")
+	check(t, doubted(summed(t, cfg, "ok", "refused,refused")), "no-success: no operation of c2 succeeded (4 operations in 2 runs)", "dial 10.0.0.1:")
+	check(t, doubted(summed(t, cfg, "ok,refused", "wait")), "!no-success")
 	cfg.AllowNoSuccess = true
-	if why := summed(t, cfg, "refused").Vacuous(); why != "" {
-		t.Errorf("with AllowNoSuccess: %s", why)
-	}
+	check(t, doubted(summed(t, cfg, "refused")), "!no-success")
 }
 
-func TestSummaryHasErrorsAndWarnings(t *testing.T) {
-	lines := func(actions string) string { return strings.Join(summed(t, standard(), actions).Lines(), "\n") }
-	check(t, lines("ok,refused,refused,refused,certificate"), "errors      6 × dial 10.0.0.1:30", "2 × x509", "warning     8 of the workload's 10 operations did not succeed")
-	check(t, lines("ok,leave"), "warning     in 2 runs, c1 returned while its goroutines could still run, such as one at verdicts_test.go:")
+func TestSummaryHasErrorsAndDoubts(t *testing.T) {
+	lines := func(actions ...string) string { return doubted(summed(t, standard(), actions...)) }
+	check(t, lines("ok,refused,refused,refused,certificate"), "errors      6 × dial 10.0.0.1:30", "2 × x509", "failing-operations: ", "(8 of 10 did not succeed)")
+	check(t, lines("ok,leave"), "early-exit: c1 returned while its goroutines could still run, such as one at verdicts_test.go:")
 	check(t, lines("ok,nap"), "c1 returned while its goroutines could still run")
-	check(t, lines("ok,ok,refused,leave,wait,nap"), "!warning")
-	check(t, strings.Join(summed(t, standard(), "ok", "wait").Lines(), "\n"), "warning     c2 recorded no operation")
-	one := replay(t, standard(), users("refused")).Result.Coverage.Lines()
-	check(t, strings.Join(one, "\n"), "warning     no operation succeeded in 1 run")
+	check(t, lines("ok,ok,refused,leave,wait,nap"), "!doubt ")
+	check(t, lines("ok", "wait"), "note: c2 recorded no operation")
+	check(t, fmt.Sprint(replay(t, standard(), users("refused")).Result.Coverage.Cautions()), "note: no operation succeeded in 1 run")
 }
 
-func TestRunsWithoutSuccessDuringTheFaultsGetAWarning(t *testing.T) {
+func TestRunsWithoutSuccessDuringTheFaultsAreDoubted(t *testing.T) {
 	crash := faults.Entry{Fault: faults.Crash{Target: faults.On(sim.Server(1))}, For: 500 * time.Millisecond}
 	coverage := func(actions string, list ...faults.Entry) *run.Coverage {
 		return replay(t, standard(), users(actions), list...).Result.Coverage
@@ -165,10 +169,10 @@ func TestRunsWithoutSuccessDuringTheFaultsGetAWarning(t *testing.T) {
 		for _, c := range slices.Concat(slices.Repeat([]*run.Coverage{starved}, nStarved), slices.Repeat([]*run.Coverage{served}, nServed)) {
 			sum.Add(c)
 		}
-		return strings.Join(sum.Lines(), "\n")
+		return doubted(&sum)
 	}
-	check(t, lines(3, 6), "warning     in 3 of 9 runs no operation succeeded until the faults had ended")
-	check(t, lines(3, 7)+lines(2, 0), "!until the faults had ended")
+	check(t, lines(3, 6), "no operation succeeded until the faults had ended, so those runs tested little (3 of 9 runs)")
+	check(t, lines(3, 7), "!until the faults had ended")
 	if late, calm := coverage("wait,ok", crash), coverage("refused,wait,ok"); late.Starved != 0 || calm.Starved != 0 {
 		t.Errorf("starved: %d without an operation during the faults, %d without a fault", late.Starved, calm.Starved)
 	}

@@ -14,6 +14,7 @@ import (
 
 	"distsim/checker/story"
 	"distsim/faults"
+	"distsim/internal/doubt"
 	"distsim/internal/evidence/evidencetest"
 	"distsim/internal/failure/analysis"
 	"distsim/internal/failure/shrunk"
@@ -222,8 +223,8 @@ func TestWaitsNameAServerThatListensOnlyOnLocalhost(t *testing.T) {
 	fragile.Restart = time.Second
 	r := stuckRun(t, stuckSystem(nil, broker.Node("local"), fragile.Node()), "starts")
 	checkChain(t, r.Stories()[0].Waits, "n2 has exited …", "n2 has tried to connect to port 7000 of n1 … and is refused", want)
-	if got := r.Coverage.Warnings; len(got) != 1 || got[0].Text != want {
-		t.Errorf("got the warnings %v, want %q", got, want)
+	if got := r.Coverage.Doubts; !got.Has(doubt.LoopbackOnly) || !slices.Contains(got.Strings(), want) {
+		t.Errorf("got the doubts %v, want %q", got, want)
 	}
 }
 

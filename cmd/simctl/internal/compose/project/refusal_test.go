@@ -58,6 +58,8 @@ func TestRefusals(t *testing.T) {
 		{services("  a: &a {command: a, x-sim: {role: probe}}\n  b: *a"), "services.b.x-sim.role", "a is the probe", leaveOut},
 		{services("  s: {command: a, x-sim: {role: probe}, scale: 2}"), "services.s.scale", "one node", "scale: 1"},
 		{services("x-sim: {exceptions: true}"), "x-sim.exceptions", "want a value such as fail", ""},
+		{services("x-sim: {accept: [busy-lop]}"), "x-sim.accept", `no doubt has the name "busy-lop"`, ""},
+		{services("x-sim: {accept: busy-loop}"), "x-sim.accept", "want a list of doubts", ""},
 		{services("x-sim: {exceptions: ignore}"), "x-sim.exceptions", "want warn or fail", ""},
 		{services("  a: &a {command: a, x-sim: {role: audit}}\n  b: *a"), "services.b.x-sim.role", "a is the audit", leaveOut},
 		{services("  s: {command: a, x-sim: {role: audit}, scale: 2}"), "services.s.scale", "one node", "scale: 1"},

@@ -3,13 +3,14 @@ package source
 import (
 	"go/ast"
 	"runtime"
-	"strings"
+
+	"distsim/internal/doubt"
 )
 
-// SharedClosure returns the warning for a function value that several boots of servers hold, if it keeps state in a
-// variable that it has captured, or in the receiver to which it is bound. Otherwise it returns "".
-func SharedClosure(code uintptr) string {
-	s := &scan{module: mainModule(), seen: map[ast.Node]bool{}, warned: map[kind]bool{}}
+// SharedClosure returns the doubt about a function value that several boots of servers hold, if it keeps state in a
+// variable that it has captured, or in the receiver to which it is bound. Otherwise it returns none.
+func SharedClosure(code uintptr) doubt.List {
+	s := &scan{module: mainModule(), seen: map[ast.Node]bool{}, raised: map[kind]bool{}}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.reachFunc(runtime.FuncForPC(code))
@@ -20,12 +21,7 @@ func SharedClosure(code uintptr) string {
 			}
 		}
 	}
-	for _, text := range s.Warnings {
-		if strings.HasSuffix(text, string(outerVariable)) {
-			return text
-		}
-	}
-	return ""
+	return s.Doubts.Only(func(d doubt.Doubt) bool { return d.Name == doubt.OuterVariable })
 }
 
 // captured lists the declarations of the variables that a function value holds, without those that Scan knows to be outer.

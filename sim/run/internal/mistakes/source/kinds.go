@@ -3,20 +3,25 @@ package source
 import (
 	"slices"
 	"strings"
+
+	"distsim/internal/doubt"
 )
 
-// A kind of mistake is its consequence and its remedy.
-type kind string
+// A kind of mistake has a name, a consequence and a remedy.
+type kind struct {
+	name                doubt.Name
+	consequence, remedy string
+}
 
-const (
-	realClock     kind = "the real clock ignores simulated time and skew; use env.Now or env.Elapsed"
-	realWait      kind = "no simulated time passes in a real wait; use env.Arm, or p.Sleep in a Proc"
-	realFile      kind = "real files lose nothing in a simulated crash; use env.File"
-	realNetwork   kind = "faults do not reach the real network; use env.Send"
-	realRandom    kind = "the seed does not decide its result; use env.Intn or env.Duration"
-	goroutine     kind = "the seed does not decide when that runs; do the work in the step, or later with env.Arm"
-	outerVariable kind = "that survives crashes, and all nodes share it; keep state in the node's fields, and save it with env.File"
-	valueReceiver kind = "the change is lost when the method returns; use a pointer receiver"
+var (
+	realClock     = kind{doubt.RealWorld, "the real clock ignores simulated time and skew", "use env.Now or env.Elapsed"}
+	realWait      = kind{doubt.RealWorld, "no simulated time passes in a real wait", "use env.Arm, or p.Sleep in a Proc"}
+	realFile      = kind{doubt.RealWorld, "real files lose nothing in a simulated crash", "use env.File"}
+	realNetwork   = kind{doubt.RealWorld, "faults do not reach the real network", "use env.Send"}
+	realRandom    = kind{doubt.RealWorld, "the seed does not decide its result", "use env.Intn or env.Duration"}
+	goroutine     = kind{doubt.RealWorld, "the seed does not decide when that runs", "do the work in the step, or later with env.Arm"}
+	outerVariable = kind{doubt.OuterVariable, "that survives crashes, and all nodes share it", "keep state in the node's fields, and save it with env.File"}
+	valueReceiver = kind{doubt.LostChange, "the change is lost when the method returns", "use a pointer receiver"}
 )
 
 var realFunctions = []struct {
@@ -42,5 +47,5 @@ func kindOf(importPath, name string) (kind, bool) {
 			return f.kind, true
 		}
 	}
-	return "", false
+	return kind{}, false
 }

@@ -8,6 +8,8 @@ import (
 	"runtime"
 	"slices"
 	"strings"
+
+	"distsim/internal/doubt"
 )
 
 // A Root is a named type or a function that a node holds.
@@ -18,9 +20,9 @@ type Root struct {
 
 // A Report is what the code of a node does.
 type Report struct {
-	Warnings   []string // at most one of a kind, with the place and the remedy
-	Goroutines bool     // it may start some
-	Locks      bool     // it takes a lock outside its fields, or uses atomics, so other goroutines may be changing its memory
+	Doubts     doubt.List // at most one of a kind, with its place
+	Goroutines bool       // it may start some
+	Locks      bool       // it takes a lock outside its fields, or uses atomics, so other goroutines may be changing its memory
 }
 
 // scan follows code by names. A method counts once both its type and its name have been seen.
@@ -32,7 +34,7 @@ type scan struct {
 	seen      map[ast.Node]bool
 	types     []decl
 	selectors []string
-	warned    map[kind]bool
+	raised    map[kind]bool
 
 	// The code is that of the constructor. Its types and clocks do not count, as the node shows which it has chosen.
 	constructs bool
@@ -43,10 +45,10 @@ type scan struct {
 }
 
 // Scan looks at the code that can be reached from the functions, and from the Step methods of the types.
-// The constructor may be 0. Only servers are warned of variables, since clients are part of the test.
+// The constructor may be 0. Variables count only for servers, since clients are part of the test.
 func Scan(roots []Root, constructor uintptr, server bool) Report {
 	s := &scan{module: mainModule(), selectors: []string{"Step"}, seen: map[ast.Node]bool{},
-		warned: map[kind]bool{}, targets: map[*ast.Ident]bool{}, read: map[variable]bool{}}
+		raised: map[kind]bool{}, targets: map[*ast.Ident]bool{}, read: map[variable]bool{}}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, r := range roots {
@@ -64,7 +66,7 @@ func Scan(roots []Root, constructor uintptr, server bool) Report {
 		s.drain()
 	}
 	if server {
-		s.warnOfVariables()
+		s.checkVariables()
 	}
 	return s.Report
 }
@@ -88,7 +90,7 @@ func (s *scan) reachFunc(fn *runtime.Func) {
 	importPath := packageOf(fn.Name())
 	name := strings.TrimPrefix(fn.Name(), importPath+".")
 	if k, ok := kindOf(importPath, name); ok {
-		s.warn(k, "a node holds the function "+fn.Name())
+		s.raise(k, "a node holds the function "+fn.Name())
 	}
 	p := s.load(importPath)
 	if bound, ok := strings.CutSuffix(name, "-fm"); ok {
@@ -236,19 +238,19 @@ func mentions(code ast.Node, names ...string) bool {
 	return false
 }
 
-// found warns of a line, unless a comment allows it.
+// found raises a doubt about a line, unless a comment allows it.
 func (s *scan) found(k kind, f *file, n ast.Node, does string) {
 	line := s.fset.Position(n.Pos()).Line
 	if f.allowed[line] || s.constructs && (k == realClock || k == realWait) {
 		return
 	}
 	s.Goroutines = s.Goroutines || k == goroutine || strings.HasSuffix(does, ".AfterFunc")
-	s.warn(k, fmt.Sprintf("a node has code that %s (%s:%d)", does, f.name, line))
+	s.raise(k, fmt.Sprintf("a node has code that %s (%s:%d)", does, f.name, line))
 }
 
-func (s *scan) warn(k kind, what string) {
-	if !s.warned[k] {
-		s.warned[k] = true
-		s.Warnings = append(s.Warnings, what+": "+string(k))
+func (s *scan) raise(k kind, what string) {
+	if !s.raised[k] {
+		s.raised[k] = true
+		s.Doubts.Add(doubt.New(k.name, k.remedy, "%s: %s", what, k.consequence))
 	}
 }

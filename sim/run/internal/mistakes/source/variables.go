@@ -63,8 +63,8 @@ func (s *scan) noteWrite(v variable, at decl) {
 	}
 }
 
-// warnOfVariables leaves out those that nodes only write, such as a test's counters.
-func (s *scan) warnOfVariables() {
+// checkVariables leaves out those that nodes only write, such as a test's counters.
+func (s *scan) checkVariables() {
 	for _, w := range s.writes {
 		if s.read[w.variable] {
 			s.found(outerVariable, w.at.file, w.at.node, "keeps state in the outer variable "+w.name)
@@ -153,7 +153,7 @@ func changesReceiver(m *ast.FuncDecl) bool {
 	return false
 }
 
-// checkReceiver warns of a handler that sets a field in a copy of its node.
+// checkReceiver looks for a handler that sets a field in a copy of its node.
 func (s *scan) checkReceiver(f *file, m *ast.FuncDecl) {
 	if m.Recv.NumFields() == 0 || hasReference(m.Recv) || m.Type.Results != nil || !mentions(m.Type, "Env") {
 		return

@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"distsim/internal/advice"
+	"distsim/internal/doubt"
 	"distsim/internal/guests"
 	"distsim/internal/lazyregexp"
-	"distsim/internal/trace/nodenames"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/transcript/phrase"
@@ -64,17 +64,14 @@ func commonest(list []Counted, n int) []Counted {
 
 func (t *attempt) isGuest(id sim.NodeID) bool { return t.world.Internals().Guest(uint32(id)) != nil }
 
-// ofGuests enters the warnings of guests, and the errors of those that are clients.
+// ofGuests enters the caveats of guests, and the errors of those that are clients.
 func (c *Coverage) ofGuests(w *sim.World, h []history.Op, auditor, setup sim.NodeID) {
 	for _, text := range slices.Concat(w.Internals().State().Unchecked, neverShown(w.Internals().Guests())) {
-		countWarnings(&c.Unchecked, Counted{text, 1})
+		countTexts(&c.Unchecked, Counted{text, 1})
 	}
 	for _, m := range w.Internals().Guests() {
-		for _, text := range m.Warnings {
-			c.warn(Counted{nodenames.Of(w.Trace()).In(text), 1})
-		}
 		for _, text := range m.Caveats {
-			countWarnings(&c.Caveats, Counted{text, 1})
+			countTexts(&c.Caveats, Counted{text, 1})
 		}
 		id := sim.NodeID(m.ID)
 		if !id.IsClient() || id == auditor || id == setup || m.ID == w.Internals().State().Probe {
@@ -89,21 +86,28 @@ func (c *Coverage) ofGuests(w *sim.World, h []history.Op, auditor, setup sim.Nod
 
 // neverShown has a line for each state that could not be read, and each field that an invariant has waited for in vain.
 func neverShown(all []*guests.Machine) (lines []string) {
-	var awaited, shown []string
 	for _, m := range all {
-		awaited = append(awaited, m.Awaited...)
-		shown = append(shown, m.Shown...)
 		if m.UnreadState != "" && !m.ShowedState {
 			lines = append(lines, fmt.Sprintf("the state of %v, since %s", sim.NodeID(m.ID), m.UnreadState))
 		}
 	}
-	slices.Sort(awaited)
-	for _, name := range slices.Compact(awaited) {
-		if !slices.ContainsFunc(shown, func(full string) bool { return strings.HasSuffix("."+full, "."+name) }) {
-			lines = append(lines, fmt.Sprintf("invariants that read the field %q, since no guest has shown it; check Views or State", name))
-		}
+	for _, name := range missingFields(all) {
+		lines = append(lines, fmt.Sprintf("invariants that read the field %q, since no guest has shown it; check Views or State", name))
 	}
 	return lines
+}
+
+// missingFields are those that an invariant has looked for, and that no guest has shown.
+func missingFields(all []*guests.Machine) []string {
+	var awaited, shown []string
+	for _, m := range all {
+		awaited = append(awaited, m.Awaited...)
+		shown = append(shown, m.Shown...)
+	}
+	slices.Sort(awaited)
+	return slices.DeleteFunc(slices.Compact(awaited), func(name string) bool {
+		return slices.ContainsFunc(shown, func(full string) bool { return strings.HasSuffix("."+full, "."+name) })
+	})
 }
 
 // errorsOf counts the errors of a client, and reports whether it had a success.
@@ -123,11 +127,9 @@ func errorsOf(h []history.Op, client sim.NodeID) (errs []Counted, served bool) {
 	return errs, served
 }
 
-func (c *Coverage) warn(all ...Counted) { countWarnings(&c.Warnings, all...) }
-
-func countWarnings(list *[]Counted, all ...Counted) {
+func countTexts(list *[]Counted, all ...Counted) {
 	for _, x := range all {
-		w := entry(list, 0, func(w *Counted) bool { return guests.SameWarning(w.Text, x.Text) }, Counted{Text: x.Text})
+		w := entry(list, 0, func(w *Counted) bool { return guests.SameCaveat(w.Text, x.Text) }, Counted{Text: x.Text})
 		w.Text = min(w.Text, x.Text) // so the order of runs does not matter
 		w.Times += x.Times
 	}
@@ -183,17 +185,15 @@ func (c *Coverage) ofRestarts(w *sim.World, start sim.Time) {
 	}
 }
 
-// oftenStarved is true from a third of the runs, since some seeds are meant to have faults that nothing gets through.
-func (c *Coverage) oftenStarved() bool { return c.Starved >= 3 && 3*c.Starved >= c.Runs }
-
-// neverServed says which client has had operations, but no success in any run; "" if there is none.
-func (c *Coverage) neverServed() string {
+// neverServed is the doubt about a client that has had operations, but no success in any run.
+func (c *Coverage) neverServed() (_ doubt.Doubt, found bool) {
 	for _, u := range c.Unserved {
 		if n := total(u.Errors); u.Runs == c.Runs && n > 0 {
-			return fmt.Sprintf("%s had %s in %s, and none succeeded%s", u.Client, counted(n, "operation", "operations"), plural(c.Runs, "run"), c.mainError(u.Errors))
+			d := doubt.New(doubt.NoSuccess, "make sure that "+u.Client+" can reach its service", "no operation of %s succeeded", u.Client)
+			return d.With(" (%s in %s)%s", counted(n, "operation", "operations"), plural(c.Runs, "run"), c.mainError(u.Errors)), true
 		}
 	}
-	return ""
+	return doubt.Doubt{}, false
 }
 
 func total(list []Counted) (n int) {
@@ -215,35 +215,7 @@ func (c *Coverage) mainError(errs []Counted) string {
 	return "; the most frequent error: " + text
 }
 
-// doubts lists the reasons to suspect that the runs have tested little, although they may pass.
-func (c *Coverage) doubts() (all []string) {
-	switch top := commonest(c.Errors, 1); {
-	case c.Vacuous() != "" && c.Runs == 1:
-		all = append(all, c.Vacuous())
-	case c.Vacuous() != "": // several runs fail for that
-	case c.Episodes > 0: // their outages are meant to fail most operations
-	case c.NeedsSuccess && len(top) > 0 && 2*top[0].Times > c.Operations:
-		all = append(all, fmt.Sprintf("%s of the workload's %s did not succeed%s", phrase.Thousands(total(c.Errors)), counted(c.Operations, "operation", "operations"), c.mainError(c.Errors)))
-	}
-	if c.NeedsSuccess && c.Vacuous() == "" && c.oftenStarved() {
-		all = append(all, fmt.Sprintf("in %s of %s no operation succeeded until the faults had ended, so those runs tested little; "+
-			"let the clients reconnect sooner, or %s", phrase.Thousands(c.Starved), counted(c.Runs, "run", "runs"), advice.FewerFaults.For(c.Audience)))
-	}
-	for _, u := range c.Unserved {
-		if c.NeedsSuccess && c.Operations > 0 && u.Runs == c.Runs && len(u.Errors) == 0 {
-			all = append(all, u.Client+" recorded no operation")
-		}
-	}
-	for _, w := range commonest(c.Warnings, errorsListed) {
-		if c.Runs > 1 {
-			w.Text = "in " + plural(w.Times, "run") + ", " + w.Text
-		}
-		all = append(all, w.Text)
-	}
-	return all
-}
-
-// errorsListed is how many errors and warnings a summary has.
+// errorsListed is how many errors a summary has.
 const errorsListed = 3
 
 // errorLines lists the most frequent errors.

@@ -1,0 +1,145 @@
+package simtest
+
+import (
+	"os"
+	"strings"
+	"testing"
+	"time"
+
+	"pgregory.net/rapid"
+
+	"distsim/checker/spec"
+	"distsim/faults"
+	"distsim/sim"
+)
+
+// deaf ignores every write.
+type deaf struct{ memory }
+
+func (d *deaf) Step(env *sim.Env, from sim.NodeID, m sim.Message) {
+	if op, ok := m.(ask); !ok || op.Access == spec.Read {
+		d.memory.Step(env, from, m)
+	}
+}
+
+// bricked never answers once it has restarted with data.
+type bricked struct {
+	memory
+	dead bool
+}
+
+func (b *bricked) Step(env *sim.Env, from sim.NodeID, m sim.Message) {
+	if _, boots := m.(sim.Boot); boots {
+		b.dead = env.File("value").Size() > 0
+	}
+	if !b.dead {
+		b.memory.Step(env, from, m)
+	}
+}
+
+// accepting is storm with the doubts of a variable.
+func accepting() Config {
+	cfg := storm
+	cfg.Accept = strings.Fields(strings.ReplaceAll(os.Getenv("ACCEPT"), ",", " "))
+	return cfg
+}
+
+// doubtful are worthless tests, by the name of their doubt.
+var doubtful = map[string]func(*Config) func(*testing.T, *sim.World){
+	"checker-cannot-fail": func(*Config) func(*testing.T, *sim.World) { return serve(func() sim.Node { return &deaf{} }) },
+	"never-served-again": func(*Config) func(*testing.T, *sim.World) {
+		return func(_ *testing.T, w *sim.World) {
+			w.AddServer(func() sim.Node { return &bricked{memory: memory{durable: true}} })
+			addReader(w, 10)
+		}
+	},
+	"no-checker": func(cfg *Config) func(*testing.T, *sim.World) {
+		cfg.Judge = nil
+		return serve(forgetful)
+	},
+	"shared-memory": func(*Config) func(*testing.T, *sim.World) {
+		return func(t *testing.T, w *sim.World) {
+			same := &memory{}
+			serve(func() sim.Node { return same })(t, w)
+		}
+	},
+	"unfinished-clients": func(cfg *Config) func(*testing.T, *sim.World) {
+		return func(t *testing.T, w *sim.World) {
+			serve(durable)(t, w)
+			w.AddClient(sim.Go(func(p *sim.Proc) { p.Sleep(100 * time.Hour) }))
+		}
+	},
+	"no-faults": func(cfg *Config) func(*testing.T, *sim.World) {
+		cfg.Faults.Kinds = []faults.Kind{"sync_fail"}
+		return serve(forgetful)
+	},
+	"skipped-runs": func(*Config) func(*testing.T, *sim.World) {
+		return func(t *testing.T, _ *sim.World) { t.Skip("not today") }
+	},
+}
+
+func init() {
+	for name, test := range doubtful {
+		properties["doubtful "+name] = func(t *testing.T) {
+			cfg := accepting()
+			build := test(&cfg)
+			cfg.Parallel = os.Getenv("PARALLEL") != ""
+			if os.Getenv("RAPID_CHECKS") != "" {
+				Check(t, cfg, func(w *sim.World) { build(t, w) })
+			} else {
+				Run(t, cfg, build)
+			}
+		}
+	}
+	properties["mostly idle inputs"] = func(t *testing.T) {
+		CheckWith(t, storm, rapid.ByteRange(0, 3), func(w *sim.World, n byte) {
+			w.AddServer(durable)
+			addReader(w, n/3*3)
+		})
+	}
+	systems["wrong only in the sample"] = system{cfg: calm(), build: func(t *testing.T, w *sim.World) {
+		serve(func() sim.Node { return &deaf{memory{value: byte(w.Seed() / 30)}} })(t, w)
+	}}
+}
+
+func TestAWorthlessTestFailsUnlessItAcceptsItsDoubt(t *testing.T) {
+	for name := range doubtful {
+		t.Run(name, func(t *testing.T) {
+			m, system := newModule(t), "doubtful "+name
+			advice := `If that is intended, add "` + name + `" to Config.Accept.`
+			ways := []string{"", "SIM_SEEDS=5", "PARALLEL=1", "RAPID_CHECKS=20 RAPID_SEED=1"}
+			if name == "skipped-runs" { // under rapid, its t is that of the whole test
+				ways = ways[:3]
+			}
+			for _, env := range ways {
+				m.fails(t, system, env, advice, "(see above) after ")
+			}
+			m.passes(t, system, "ACCEPT="+name, "accepted    "+name+": ")
+		})
+	}
+}
+
+func TestOneSeedGetsNoVerdictAboutCoverage(t *testing.T) {
+	for _, name := range []string{"checker-cannot-fail", "never-served-again", "unfinished-clients", "no-faults"} {
+		newModule(t).passes(t, "doubtful "+name, "SIM_SEED=1")
+	}
+	newModule(t).fails(t, "doubtful no-checker", "SIM_SEED=1", "ERROR")
+}
+
+func TestFixedSeedsDispelADoubtOfFewRuns(t *testing.T) {
+	sampled := 0
+	for _, env := range []string{"SIM_SEEDS=5", "SIM_SEEDS=11-15", "SIM_SEEDS=21-25", "RAPID_CHECKS=1 RAPID_SEED=1", "RAPID_CHECKS=1 RAPID_SEED=2"} {
+		sampled += strings.Count(newModule(t).passes(t, "mostly idle inputs", env), "--- PASS: TestInChild/sample ")
+	}
+	if sampled == 0 {
+		t.Error("no hunt has needed the sample")
+	}
+}
+
+func TestAViolationInTheSampleIsReported(t *testing.T) {
+	newModule(t).fails(t, "wrong only in the sample", "SIM_SHRINK=0", "--- FAIL: TestInChild/sample/seed-30", "(linearizable)", "FAIL (see above)")
+}
+
+func TestAcceptNeedsTheNameOfADoubt(t *testing.T) {
+	newModule(t).fails(t, "doubtful no-checker", "ACCEPT=no-judge", `Config.Accept: no doubt has the name "no-judge"`, "no-checker")
+}
