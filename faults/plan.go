@@ -179,6 +179,10 @@ type Expect struct {
 	// loses one of these is not confirmed as a fix. nil: it was not recorded.
 	Tested []string `json:",omitempty"`
 
+	// Draws are the kinds of random values that the nodes of a failing Go test drew. A value follows from the name of its
+	// kind, so the plan loses its run if one is renamed. nil: they were not recorded.
+	Draws []string `json:",omitempty"`
+
 	// Original is the file of the plan that this one was shrunk from, relative to this one's directory and
 	// with forward slashes; "": none is known.
 	Original string
@@ -248,6 +252,7 @@ func (p Plan) Clone() Plan {
 		expect := *p.Expect
 		expect.Properties, expect.Files = slices.Clone(expect.Properties), maps.Clone(expect.Files)
 		expect.Causes, expect.Tested = slices.Clone(expect.Causes), slices.Clone(expect.Tested)
+		expect.Draws = slices.Clone(expect.Draws)
 		if s := expect.Seeds; s != nil {
 			expect.Seeds = &Seeds{slices.Clone(s.Params), slices.Clone(s.Failed), s.Near, s.Recipe, s.Every}
 		}

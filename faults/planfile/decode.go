@@ -236,6 +236,12 @@ func (d *decoder) expect(n *node, now string) *faults.Expect {
 			e.Tested = append(e.Tested, name)
 		}
 	}
+	if v := f.take("draws"); v != nil {
+		for _, item := range d.items(v, "draws") {
+			name, _ := d.text(item, "a kind of draw")
+			e.Draws = append(e.Draws, name)
+		}
+	}
 	if v := f.take("original"); v != nil {
 		e.Original, _ = d.text(v, "original")
 	}

@@ -279,6 +279,9 @@ func (w *writer) expect(e *faults.Expect) string {
 	if len(e.Tested) > 0 {
 		say("tested", w.texts(e.Tested))
 	}
+	if len(e.Draws) > 0 {
+		say("draws", w.texts(e.Draws))
+	}
 	if e.Original != "" {
 		say("original", w.quote(e.Original))
 	}

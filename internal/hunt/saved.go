@@ -1,11 +1,5 @@
 package hunt
 
-import (
-	"os"
-	"path/filepath"
-	"strings"
-)
-
 // A SavedPlan is the result of a plan that a team keeps as a regression test.
 type SavedPlan struct {
 	File   string `json:"file"`
@@ -43,15 +37,4 @@ func savedPlan(file string, standing Standing, fresh []Symptom) SavedPlan {
 	}
 	x := fresh[0]
 	return SavedPlan{File: file, Result: PlanFailed, Cause: x.Released, Narrow: x.Narrow, Property: x.Property, Detail: x.Detail}
-}
-
-// PlansIn lists the saved plans of a folder by name, so a shrunk plan comes before its original.
-func PlansIn(folder string) (files []string, err error) {
-	entries, err := os.ReadDir(folder)
-	for _, e := range entries {
-		if !e.IsDir() && !strings.HasPrefix(e.Name(), ".") && filepath.Ext(e.Name()) == ".yaml" {
-			files = append(files, filepath.ToSlash(filepath.Join(folder, e.Name())))
-		}
-	}
-	return files, err
 }

@@ -16,6 +16,9 @@ type World[Node any] interface {
 	// Guest returns one of them, or nil.
 	Guest(id uint32) *guests.Machine
 
+	// Draws lists the kinds of random values that handlers and Procs have drawn, sorted.
+	Draws() []string
+
 	// Intercept puts a rule in force, right after the record of its fault.
 	// Once end is called, the rule takes no connection, and what it has held arrives.
 	Intercept(guests.ConnectionRule) (end func())

@@ -12,7 +12,7 @@ import (
 // Recorded is the plan that repeats the run, with what it was for the next one to expect. The property of the headline comes first.
 func (r *Result) Recorded() faults.Plan {
 	plan := r.Plan
-	plan.Expect = &faults.Expect{Verdict: r.Verdict().String(), Hash: r.hash(), Build: r.build(), Files: r.Files, Sealed: true}
+	plan.Expect = &faults.Expect{Verdict: r.Verdict().String(), Hash: r.hash(), Build: r.build(), Files: r.Files, Draws: r.Draws, Sealed: true}
 	headline := r.Headline()
 	for _, p := range r.Properties {
 		at := len(plan.Expect.Properties)

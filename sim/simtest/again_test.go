@@ -44,8 +44,8 @@ func skipping(t *testing.T, w *sim.World) {
 
 func TestSkippedRunsDoNotHold(t *testing.T) {
 	m := newModule(t)
-	m.passes(t, "skipping", "SIM_SEEDS=1-3", "seeds 1-3 (the test skipped 3 of them)")
-	m.passes(t, "skipping", "SIM_SEED=7", "seed 7 (the test skipped 1 of them)")
+	m.passes(t, "skipping", "SIM_SEEDS=1-3", "in no seeds (the test skipped 3 other runs)")
+	m.passes(t, "skipping", "SIM_SEED=7", "in no seeds (the test skipped 1 other run)")
 }
 
 // What ends a case of rapid passes through a Proc: a case that is skipped is none, and hides no failure.

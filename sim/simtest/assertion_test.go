@@ -80,7 +80,7 @@ func TestAnAssertionOfAnActionReplays(t *testing.T) {
 	m.fails(t, "asserting machine", "RAPID_STEPS=2 SIM_PLAN="+file, failure, "exact replay")
 	m.fails(t, "asserting machine", "RAPID_CHECKS=0", failure)
 	m.passes(t, "durable machine", "RAPID_CHECKS=0", "passes now")
-	m.passes(t, "idle machine", "RAPID_CHECKS=0", "its draws now give other actions")
+	m.fails(t, "idle machine", "RAPID_CHECKS=0", "its draws now give other actions", "to record the plan again")
 
 	edit := func(plan faults.Plan, want string) {
 		if err := planfile.Write(filepath.Join(m.dir, file), plan); err != nil {

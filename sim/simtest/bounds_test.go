@@ -115,7 +115,7 @@ func TestShrunkPlanOutsideTheBounds(t *testing.T) {
 		write(t, filepath.Join(dir, plans[0]), regexp.MustCompile(`(?s)for: 300ms\n(.*)expect: .*`).ReplaceAllString(string(data), "for: 100µs\n$1"))
 		doubt := plans[1] + ", passes, so this may be another failure"
 		m.fails(t, "impatient, "+name, "SIM_SHRINK=10ms", "--- FAIL: TestInChild/"+plans[0])
-		m.passes(t, "patient, "+name, "", plans[0]+" is ignored", doubt, how)
+		m.fails(t, "patient, "+name, "SIM_SHRINK=10ms", "--- FAIL: TestInChild/"+plans[0], doubt, how)
 		m.fails(t, "patient, "+name, "SIM_PLAN="+filepath.Join(dir, plans[0]), doubt, how)
 		if err := os.Remove(filepath.Join(dir, plans[1])); err != nil {
 			t.Fatal(err)

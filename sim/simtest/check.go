@@ -179,12 +179,12 @@ func (h *search) isOver(t *testing.T) bool {
 
 // fewChecks is the note of a test that has passed with no more than rapid's default number of checks.
 func (r *runner) fewChecks() string {
-	checks := min(r.seen.coverage.Runs, rapidFlag[int]("checks"))
-	if !r.hunt.Drawn || r.outlastsRapid() || checks == 0 || rapidFlag[int]("checks") > rapidChecks {
+	plans := r.seen.coverage.Runs // as in the verdict; a check may have several
+	if !r.hunt.Drawn || r.outlastsRapid() || plans == 0 || rapidFlag[int]("checks") > rapidChecks {
 		return ""
 	}
 	return labelledLines("note", []string{
-		fmt.Sprintf("%s prove little: they usually miss a bug that fails 1 check in %d", count(checks, "check"), 3*checks),
+		fmt.Sprintf("%s prove little: they usually miss a bug that fails 1 plan in %d", count(plans, "plan"), 3*plans),
 		fmt.Sprintf("to run more, add -rapid.checks=%d or set RAPID_CHECKS=%[1]d", standardSeeds),
 	})
 }

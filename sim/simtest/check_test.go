@@ -43,7 +43,7 @@ func TestCheckLeavesTheSmallestPlan(t *testing.T) {
 	if got := subtests(replay); got != "replay" {
 		t.Errorf("with SIM_PLAN it ran %q, want the replay alone", got)
 	}
-	fixed := m.passes(t, "durable under any plan", "RAPID_CHECKS=7", plan+" passes now", "[rapid] OK, passed 7 tests", "7 checks prove little", "-rapid.checks=3000")
+	fixed := m.passes(t, "durable under any plan", "RAPID_CHECKS=7", plan+" passes now", "[rapid] OK, passed 7 tests", "in 8 plans", "8 plans prove little", "-rapid.checks=3000")
 	if got := subtests(fixed); got != strings.Join(plans, " ")+" plans" {
 		t.Errorf("after the fix it ran %q, want the plan first, then those of rapid", got)
 	}

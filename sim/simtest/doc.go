@@ -52,7 +52,8 @@
 //
 // The next time, the saved plans run first, and the seeds run only if all of those pass. As long as a shrunk plan
 // fails, the plan that it was made from is skipped. A saved plan that fails is shrunk and explained like a seed. One
-// that passes stays as a regression test until you delete it.
+// that passes stays as a regression test until you delete it. A plan that can no longer guard its bug is an error: its
+// test is gone, its name does not end in .yaml, or it names a message, a draw or a field that the code no longer has.
 //
 // With Config.KeepGoing, all seeds run. The test groups the failures by cause, and reports one of each group. To
 // tolerate a known bug, list its cause in testdata/sim/<Test>/known.txt: such failures are counted, but do not fail the
@@ -63,7 +64,7 @@
 // # Environment variables
 //
 //	SIM_SEED=7       run only this seed, and no saved plans
-//	SIM_SEEDS=1-500  run only these seeds (500 means 1-500), and no saved plans
+//	SIM_SEEDS=1-500  run the saved plans and these seeds (500 means 1-500)
 //	SIM_TIME=10m     run seeds for this long, from 1 or from the start of SIM_SEEDS
 //	SIM_CPU_TIME=10m the same in CPU time
 //	SIM_SHARD=2/4    run every 4th seed, beginning with seed 2

@@ -7,7 +7,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"math/rand/v2"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -16,6 +15,7 @@ import (
 
 	"distsim/checker"
 	"distsim/faults"
+	"distsim/internal/hunt"
 	"distsim/sim/history"
 	"distsim/sim/run"
 )
@@ -134,6 +134,8 @@ func (c resolved) systemWithDraws(plan faults.Plan) (*run.System, []faults.Param
 		verdict.Detail = "the plan was changed, so the assertions of its actions do not apply; to run it without them, remove its parameter draws"
 	} else if a := c.input.act(plan.Seed, d.Bits); a.failure != "" {
 		verdict.Verdict, verdict.Detail = checker.Violated, "An action has failed: "+a.failure
+	} else if !beginsWith(a.plan, plan) {
+		return nil, nil, fmt.Errorf("the plan is stale: its draws now give other actions, so its assertion is not repeated; %s", hunt.RecordAgain)
 	}
 	own := c.Judge
 	c.Judge = func(h []history.Op) (results []checker.Result, err error) {
@@ -145,22 +147,6 @@ func (c resolved) systemWithDraws(plan faults.Plan) (*run.System, []faults.Param
 	plan.Params = withoutParam(plan.Params, drawsParam)
 	s, params, err := c.systemWithInput(plan)
 	return s, append(params, faults.Param{Name: drawsParam, Value: text}), err
-}
-
-// unasserted says why a plan that passes has not repeated its assertion; "" if it has, or if it has none.
-func (r *runner) unasserted(file string, plan faults.Plan) string {
-	text, ok := plan.Param(drawsParam)
-	switch in := r.cfg.input; {
-	case in == nil || in.act == nil:
-	case ok:
-		d, _ := decode[draws](text) // it has run
-		if !beginsWith(in.act(plan.Seed, d.Bits).plan, plan) {
-			return "its draws now give other actions, so its assertion was not repeated; delete the plan"
-		}
-	case filepath.Base(filepath.Dir(file)) == "assertions": // where earlier versions saved such a run
-		return "only go test without SIM_PLAN evaluates the assertions of the actions"
-	}
-	return ""
 }
 
 // beginsWith reports whether a plan begins with the operations and the kinds of faults of another, whatever their times.

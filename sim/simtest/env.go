@@ -16,7 +16,8 @@ type order struct {
 	plan     string        // SIM_PLAN: replay this file and nothing else
 	breakAt  uint64        // SIM_BREAK: the record of that plan at which to stop in a debugger; 0: none
 	from, to uint64        // the seeds, both inclusive
-	chosen   bool          // SIM_SEED or SIM_SEEDS: those seeds and nothing else
+	chosen   bool          // SIM_SEED or SIM_SEEDS: those seeds and no others
+	only     bool          // SIM_SEED or SIM_NO_FAULTS: no saved plans either
 	keepOn   time.Duration // SIM_TIME: how long to try seeds; 0: until all are tried
 	cpuTime  time.Duration // SIM_CPU_TIME: the same in CPU time
 	shrink   time.Duration // SIM_SHRINK: how long to look for a smaller failure; 0: not at all
@@ -70,7 +71,8 @@ func fromEnvironment(getenv func(string) string, seeds int) (order, error) {
 	if err != nil {
 		return o, err
 	}
-	o.chosen = seed != "" || span != "" || o.noFaults
+	o.only = seed != "" || o.noFaults
+	o.chosen = o.only || span != ""
 	switch {
 	case seed != "":
 		o.from, err = number(seed)

@@ -13,8 +13,8 @@ func TestEnvironment(t *testing.T) {
 		want order
 	}{
 		{"", order{from: 1, to: 20}},
-		{"SIM_SEED=7", order{from: 7, to: 7, chosen: true}},
-		{"SIM_SEED=0", order{chosen: true}},
+		{"SIM_SEED=7", order{from: 7, to: 7, chosen: true, only: true}},
+		{"SIM_SEED=0", order{chosen: true, only: true}},
 		{"SIM_SEEDS=5", order{from: 1, to: 5, chosen: true}},
 		{"SIM_SEEDS=5-5", order{from: 5, to: 5, chosen: true}},
 		{"SIM_SEEDS=0-9", order{from: 0, to: 9, chosen: true}},

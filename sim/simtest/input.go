@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/hunt"
 	"distsim/sim"
 	"distsim/sim/run"
 )
@@ -55,7 +56,10 @@ func (c resolved) bound(plan faults.Plan) (_ resolved, build func(w *sim.World),
 	text, _ := plan.Param(in.param)
 	c.input = nil
 	if c, build, err = in.bind(c, text); err != nil {
-		err = fmt.Errorf("the plan's parameter %s does not fit this test: %w; correct it, or delete the plan", in.param, err)
+		err = fmt.Errorf("the plan's parameter %s does not fit this test: %w; correct it or, %s", in.param, err, hunt.RecordAgain)
+	} else if names := in.lacks(text); len(names) > 0 {
+		err = fmt.Errorf("the plan's parameter %s lacks %s, and the test may never draw zero there; add a value to the plan or, %s",
+			in.param, strings.Join(names, ", "), hunt.RecordAgain)
 	}
 	return c, build, faults.Param{Name: in.param, Value: text}, err
 }
@@ -65,16 +69,12 @@ func (c resolved) systemWithInput(plan faults.Plan) (*run.System, []faults.Param
 	if _, ok := plan.Param(drawsParam); ok && c.input.act != nil {
 		return c.systemWithDraws(plan)
 	}
-	warning := c.lackingFields(plan)
 	c, build, stored, err := c.bound(plan)
 	if err != nil {
 		return nil, nil, err
 	}
 	plan.Params = withoutParam(plan.Params, stored.Name)
 	s, params, err := c.system(plan, build)
-	if err == nil {
-		s.Settings.Warning = warning
-	}
 	return s, append(params, stored), err
 }
 

@@ -29,13 +29,13 @@ func init() {
 	properties["harmless field"] = func(t *testing.T) { dividing(t, extended{1, 1}, func(extended) int { return 1 }) }
 }
 
-func TestSavedInputThatLacksAFieldSaysSo(t *testing.T) {
+func TestSavedInputThatLacksAFieldIsAnError(t *testing.T) {
 	m := newModule(t)
 	file, _ := m.replayed(t, m.fails(t, "old input", "SIM_SHRINK=0"))
 	const lacks = "the plan's parameter input lacks Shards"
-	m.fails(t, "new field", "SIM_SHRINK=0", "check this first: "+lacks)
-	m.fails(t, "new field", "SIM_PLAN="+file, "check this first: "+lacks)
-	m.passes(t, "harmless field", "RAPID_CHECKS=2", "warning: "+lacks)
+	m.fails(t, "new field", "SIM_SHRINK=0", lacks)
+	m.fails(t, "new field", "SIM_PLAN="+file, lacks)
+	m.fails(t, "harmless field", "RAPID_CHECKS=2", lacks, "to record the plan again")
 }
 
 func TestMissingFields(t *testing.T) {

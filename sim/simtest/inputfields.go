@@ -2,28 +2,10 @@ package simtest
 
 import (
 	"encoding/json"
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
-
-	"distsim/faults"
 )
-
-// lackingFields is a warning if the input of a plan lacks fields that the test's input has, and otherwise "".
-// It is no error, because zero is often the right value for a new field.
-func (c resolved) lackingFields(plan faults.Plan) string {
-	if c.input == nil {
-		return ""
-	}
-	text, _ := plan.Param(c.input.param)
-	names := c.input.lacks(text)
-	if len(names) == 0 {
-		return ""
-	}
-	return fmt.Sprintf("the plan's parameter %s lacks %s, so the run uses zero, which the test may never draw; add a value to the plan, or delete the plan",
-		c.input.param, strings.Join(names, ", "))
-}
 
 // missingFields lists the fields of V that a stored value does not have, such as Disk.Size.
 func missingFields[V any](text string) []string {

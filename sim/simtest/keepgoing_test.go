@@ -176,11 +176,11 @@ func TestSeedsThatRunLeavesOutDoNotCount(t *testing.T) {
 	output := m.fails(t, "brittle", "BUGS=early SIM_SHRINK=0")
 	m.know(t, pasted(t, output))
 	m.flags = []string{"-test.run=^TestInChild$/yaml"}
-	if output := m.passes(t, "brittle", "BUGS=", "(go test selected 0 of them)", "no seed was run; seed-"); strings.Contains(output, "gone") {
+	if output := m.passes(t, "brittle", "BUGS=", "no violations in 1 saved plan (go test selected no other run)", "no seed was run; seed-"); strings.Contains(output, "gone") {
 		t.Errorf("a cause is called gone although no seed has run:\n%s", output)
 	}
 	m.flags = []string{"-test.run=^TestInChild$/^seed-1.$"}
-	m.passes(t, "brittle", "BUGS=", "not seen in 10 seeds")
+	m.passes(t, "brittle", "BUGS=", "no violations in 10 seeds (", "not seen in 10 seeds")
 	m.flags = []string{"-test.run=^TestInChild$/^cause-1$"}
 	m.fails(t, "brittle", "BUGS=early", "-run cannot select a cause")
 }
@@ -199,7 +199,7 @@ func TestKnownCausesFromTheFirstFailureToTheFix(t *testing.T) {
 	m.fails(t, "brittle", "BUGS=early SIM_PLAN=testdata/sim/TestInChild/"+plans[0], "known:    "+earlyCause+" (see the tracker)")
 
 	m.passes(t, "brittle", "BUGS=", "PASS, no violations in seeds 1-200", "probably gone: "+plans[0]+" passes now")
-	if output := m.passes(t, "brittle", "BUGS= SIM_SEEDS=3", "not seen in 3 seeds"); strings.Contains(output, "gone") {
+	if output := m.passes(t, "brittle", "BUGS= SIM_SEED=3", "not seen in 1 seed"); strings.Contains(output, "gone") {
 		t.Errorf("a cause is called gone although its plan has not run:\n%s", output)
 	}
 

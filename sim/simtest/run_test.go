@@ -117,11 +117,11 @@ func TestOnlyTheFirstSeedRunsWhenTimeIsUp(t *testing.T) {
 	}
 }
 
-// Who chooses seeds wants those: a plan that still fails does not come before them.
-func TestChosenSeedsRunWithoutSavedPlans(t *testing.T) {
+// Who chooses one seed wants that: a plan that still fails does not come before it.
+func TestOnlyOneSeedRunsWithoutSavedPlans(t *testing.T) {
 	testlevel.Costly(t)
 	for env, want := range map[string]string{
-		"SIM_SEED=3": "seed-3", "SIM_SEEDS=2-4": "seed-2", "SIM_SEEDS=5-9 SIM_TIME=1m": "seed-5",
+		"SIM_SEED=3": "seed-3", "SIM_SEEDS=2-4": "seed-1-small.yaml", "SIM_SEEDS=5-9 SIM_TIME=1m": "seed-1-small.yaml",
 		"SIM_TIME=1m": "seed-1-small.yaml", "": "seed-1-small.yaml",
 	} {
 		m := newModule(t)
@@ -165,7 +165,7 @@ func TestBadPlans(t *testing.T) {
 	}
 }
 
-// An override that nothing asks for is told: the plan is stale.
+// An override that nothing asks for is told.
 func TestIdleOverride(t *testing.T) {
 	m := newModule(t)
 	write(t, filepath.Join(m.dir, "p.yaml"), `version: 1

@@ -10,7 +10,6 @@ import (
 
 	"distsim/faults"
 	"distsim/faults/planfile"
-	"distsim/internal/doubt"
 	"distsim/internal/failure/cause"
 	"distsim/internal/guests"
 	"distsim/internal/hunt"
@@ -46,6 +45,7 @@ func (r *runner) replay(t *testing.T, file string) {
 // is for whoever asked for this plan.
 func (r *runner) rerun(t testing.TB, file string, whole bool) {
 	t.Helper()
+	r.site.track(file)
 	data, err := limited.ReadFile(file, limited.Plan)
 	if err != nil {
 		fatalf(t, "simtest: cannot read a plan: %s", escape.Line(err.Error()))
@@ -60,19 +60,12 @@ func (r *runner) rerun(t testing.TB, file string, whole bool) {
 		}
 		return
 	}
-	if !whole && r.excused(t, file, plan) {
-		return
-	}
 	job, budget := hunt.Job{Kind: hunt.Saved, File: file}, r.order.shrink
 	if whole {
 		job.Kind, budget = hunt.Rerun, 0
 	}
-	lacking := r.cfg.lackingFields(plan)
 	o := r.try(t, attempt{job: job, plan: plan, whole: whole,
 		tell: func(o *Outcome) string {
-			if lacking != "" && o.mistakes == nil { // only a run that was repeated to record it has its warnings there
-				o.mistakes = doubt.List{{Text: lacking}}
-			}
 			doubt := ""
 			if !o.asserted {
 				doubt = r.doubt(t, file, plan, o.Findings[0].Property)
@@ -92,27 +85,34 @@ func (r *runner) rerun(t testing.TB, file string, whole bool) {
 		return
 	}
 	same, compared := o.compare(plan.Expect)
-	if lacking != "" && (!whole || !same) { // the report of a replay has its warnings
-		compared += "warning: " + lacking + "\n"
-	}
 	if whole && !same {
 		errorf(t, "simtest: %s\n%s", escape.Line(file), indented("  ", compared+o.idle()))
 		return
 	}
+	if err := r.stale(t, file, plan, o); err != nil {
+		fatalf(t, "simtest: %s: %v", escape.Line(file), err)
+	}
 	if !r.passesNearby(t, file, plan, o) {
 		return
 	}
-	verdict := "passes now; keep it as a regression test, or delete it"
-	unasserted := r.unasserted(file, plan)
-	if unasserted != "" {
-		verdict = "violates no property, but " + unasserted
-	}
-	text := fmt.Sprintf("simtest: %s %s\n%s%s", escape.Line(file), verdict, o.report(whole), indented("  ", o.idle()+compared))
-	if whole || unasserted != "" {
+	text := fmt.Sprintf("simtest: %s passes now; keep it as a regression test, or delete it\n%s%s", escape.Line(file), o.report(whole), indented("  ", o.idle()+compared))
+	if whole {
 		say(t, text)
 	} else {
 		logf(t, "%s", text)
 	}
+}
+
+// stale returns an error for a plan that has passed, but cannot guard its bug.
+func (r *runner) stale(t testing.TB, file string, plan faults.Plan, o *Outcome) error {
+	_, hasDraws := plan.Param(drawsParam)
+	if in := r.cfg.input; in != nil && in.act != nil && !hasDraws && filepath.Base(filepath.Dir(file)) == "assertions" { // of an earlier version
+		return fmt.Errorf("the plan has no draws, so it cannot repeat the assertion of its actions; %s", hunt.RecordAgain)
+	}
+	return hunt.Stale(plan, o.Result, func(plan faults.Plan, opt run.Options) (result *run.Result, err error) {
+		apart(func() { result, err = r.candidate(t, plan, opt) })
+		return result, err
+	})
 }
 
 // inFile gives an error its place in a plan's file.

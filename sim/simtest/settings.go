@@ -7,6 +7,7 @@ import (
 	"path"
 	"path/filepath"
 	"runtime"
+	"sync"
 	"syscall"
 	"testing"
 	"time"
@@ -38,15 +39,28 @@ func (r *runner) settings(t testing.TB) hunt.Settings {
 	case r.parallel:
 		s.Batch = parallelBatch
 	}
-	if o.chosen || o.plan != "" { // a user who chooses runs wants those, whatever has failed before
-		return s
+	if !o.only && o.plan == "" { // a user who chooses one run wants that, whatever has failed before
+		s.Plans = r.savedPlans(t, s.Known)
 	}
+	return s
+}
+
+// searchedForOrphans has the directories of packages that a test has searched, since one error is enough.
+var searchedForOrphans sync.Map
+
+// savedPlans lists those of the test. It fails the test for a plan that would never run.
+func (r *runner) savedPlans(t testing.TB, known hunt.Known) []string {
+	t.Helper()
 	saved, err := hunt.PlansIn(r.site.folder())
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		fatalf(t, "simtest: cannot list the saved plans: %v", err)
 	}
-	s.Plans = append(saved, s.Known.Plans()...)
-	return s
+	saved = append(saved, known.Plans()...)
+	must(t, hunt.Misnamed(r.site.folder(), saved))
+	if _, searched := searchedForOrphans.LoadOrStore(r.site.dir, true); !searched {
+		must(t, hunt.TestIsGone(".", r.site.test))
+	}
+	return saved
 }
 
 // knownFile has the known causes of the test, if it exists.

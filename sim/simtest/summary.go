@@ -38,11 +38,16 @@ func (r *runner) found() string {
 	return "no violations"
 }
 
-// runs names those so far.
+// runs names those so far. It gives a range only if all its seeds have run.
 func (r *runner) runs() (text string) {
-	switch o := r.order; {
+	o, ran := r.order, r.started.Load()-uint64(r.seen.skipped)
+	switch {
 	case r.hunt.Drawn:
 		return count(r.seen.coverage.Runs, "plan")
+	case ran == 0 && len(r.hunt.Tried) > 0:
+		return count(len(r.hunt.Tried), "saved plan")
+	case ran < 1+(r.last-o.from)/o.shard.Step():
+		text = count(int(ran), "seed")
 	case r.last == o.from:
 		text = fmt.Sprintf("seed %d", r.last)
 	case o.shard.IsValid():
@@ -116,11 +121,11 @@ func (r *runner) verdict(failed bool, word string, offered uint64) string {
 	if r.seen.StoppedBy != "" {
 		text += " (" + r.seen.StoppedBy + ")"
 	}
-	if started := r.started.Load(); started < offered && !failed {
-		text += fmt.Sprintf(" (go test selected %d of them)", started)
+	if r.started.Load() < offered && !failed {
+		text += " (go test selected no other run)"
 	}
 	if r.seen.skipped > 0 {
-		text += fmt.Sprintf(" (the test skipped %d of them)", r.seen.skipped)
+		text += fmt.Sprintf(" (the test skipped %s)", count(r.seen.skipped, "other run"))
 	}
 	return text
 }

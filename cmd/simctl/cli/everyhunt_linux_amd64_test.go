@@ -134,6 +134,25 @@ func (c *huntCell) saved() {
 	c.hunt(c.either("", "--plans "+c.plans())).exits(1, `kept\.yaml`).finds("indigo")
 }
 
+func TestTheHuntOfAGoTestRunsItsSavedPlans(t *testing.T) {
+	const folder = "testdata/sim/TestColorsRun"
+	c := newHuntCell(t, huntKinds[0], true)
+	c.hunt("--seed 3 --out " + folder).exits(1)
+	c.hunt("--seeds 1-1").exits(1, "the saved plan "+folder).finds("indigo")
+	c.hunt("--seed 1").exits(0)
+
+	c.forgetFailures()
+	const plan = "version: 1\nscenario: go-test/distsim/cmd/simctl/cli.TestColorsRun\nseed: 1\nfaults: [{filter: {type: %s}, at: 0s}]\n"
+	c.write(folder+"/p.yaml", fmt.Sprintf(plan, "cli_test.huntCell")) // a type of the program
+	c.hunt("--seeds 1-1").exits(0, "1 passed")
+	c.write("a_test.go", "func TestColorsRun(t *testing.T) {}\n")
+	c.write("testdata/sim/TestOld/p.yaml", c.read(folder+"/p.yaml"))
+	c.hunt("--seeds 1-1").exits(2, "TestOld/p.yaml never runs")
+	c.forgetFailures()
+	c.write(folder+"/p.yaml", fmt.Sprintf(plan, "cli_test.missing"))
+	c.hunt("--seeds 1-1").exits(2, "p.yaml: the plan is stale")
+}
+
 func (c *huntCell) nearby() {
 	c.write("bugs", "guest crimson indigo none")
 	found := c.savePlan("2")

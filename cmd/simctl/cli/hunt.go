@@ -59,6 +59,9 @@ type huntFlags struct {
 	known     hunt.Known // its entries
 	planDir   string     // of the saved plans that run first; "": none
 
+	oneSeed    bool // the user has named it with --seed
+	skipsPlans bool // planDir only supplies the known causes
+
 	counts func(property string) bool // whether a saved plan fails for it; nil: for all
 }
 
@@ -100,8 +103,8 @@ that name.
 --shrink and --html apply to the smallest failing run of each cause, for at most 20 causes.
 They start when the hunt has ended, so --for and --cpu-time do not limit them.
 
---plans runs saved plans before the seeds, as regression tests. --shard splits the seeds
-among CI jobs.
+--plans runs saved plans before the seeds, as regression tests. With --test, the default is
+the test's folder in testdata/sim, except with --seed. --shard splits the seeds among CI jobs.
 
 A plan file supplies the scenario and its parameters; each seed generates its own faults.
 
@@ -223,6 +226,7 @@ func (f *huntFlags) check(a *app, cmd *cobra.Command) (err error) {
 	case changed("known") && f.knownFile == "":
 		return errors.New("--known: want a file, such as known.txt")
 	}
+	f.oneSeed = changed("seed")
 	f.chosen, err = chosenSeeds(changed)
 	if err := cmp.Or(err, checkCPUTime(changed, f.cpu.Time)); err != nil {
 		return err
@@ -254,6 +258,11 @@ func (a *app) huntFor(ctx context.Context, what subject.Ref, f *huntFlags, by hu
 	}
 	if err := cmp.Or(f.checkDirs(), f.keepToShard()); err != nil {
 		return err
+	}
+	if f.test != "" {
+		if err := f.useDefaultPlans(p.Subject); err != nil {
+			return err
+		}
 	}
 	return by(ctx, p.Subject, f.hunt(p.Subject), f)
 }

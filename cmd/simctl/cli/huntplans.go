@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 
@@ -16,10 +15,17 @@ import (
 	"distsim/scenarios"
 )
 
-// useDefaultPlans chooses the folder of a project's saved plans, unless --plans names one.
+// useDefaultPlans chooses the folder of the saved plans of a project or a go test, unless --plans names one.
 func (f *huntFlags) useDefaultPlans(s *subject.Subject) error {
-	dir := filepath.Join("testdata", "sim", s.Name)
-	if info, err := os.Stat(dir); f.planDir != "" || err != nil || !info.IsDir() {
+	if f.planDir != "" {
+		return nil
+	}
+	dir, orphan := s.PlanFolder()
+	f.skipsPlans = f.oneSeed || f.noFaults // as in go test, a user who chooses one run wants only that
+	if orphan != nil && !f.skipsPlans {
+		return orphan
+	}
+	if info, err := os.Stat(dir); err != nil || !info.IsDir() {
 		return nil
 	}
 	f.planDir = dir
@@ -29,17 +35,18 @@ func (f *huntFlags) useDefaultPlans(s *subject.Subject) error {
 // tryPlans runs the saved plans and those of the known causes, and gives the hunt what they have shown.
 func (a *app) tryPlans(ctx context.Context, plans *failure.Finds, f *huntFlags) (err error) {
 	settings := hunt.Settings{Known: f.known, KnownPlans: true, From: 1} // of no seed
-	if f.planDir != "" {
+	if f.noFaults {
+		return nil
+	}
+	if f.planDir != "" && !f.skipsPlans {
 		if settings.Plans, err = hunt.PlansIn(f.planDir); err != nil {
 			return in("--plans", files.Cannot("read", f.planDir, err))
 		}
+		if err := hunt.Misnamed(f.planDir, slices.Concat(settings.Plans, f.known.Plans())); err != nil {
+			return err
+		}
 	}
-	switch {
-	case f.noFaults:
-		return nil
-	case f.chosen && plans.Subject.Project != nil: // as in go test, a user who names seeds wants only those
-		settings.Plans = nil
-	case len(settings.Plans) > 0:
+	if len(settings.Plans) > 0 {
 		a.env.Notef("running %s of %s", amount(len(settings.Plans), "saved plan"), f.planDir)
 	}
 	session := hunt.Begin(settings)

@@ -136,8 +136,15 @@ func TestASavedPlanRunsBeforeTheSeeds(t *testing.T) {
 	}
 	in.prints("test --keep-going --cpu-time 1ms -j 1", 1, "the saved plan", "saved plans 1 failed", "1 seed in")
 	in.prints("test --plans missing", 2, "--plans", "missing")
-	if r := in.run("test", "--seeds", "1-2"); strings.Contains(r.stdout, "saved plan") {
-		t.Errorf("a test of chosen seeds has run the plan:\n%s", r.stdout)
+	in.prints("test --seeds 1-2", 1, "the saved plan")
+	if r := in.run("test", "--seed", "1"); strings.Contains(r.stdout, "saved plan") {
+		t.Errorf("a test of one seed has run the plan:\n%s", r.stdout)
+	}
+	for file, want := range map[string]string{"compose/other.yml": "because of its name", "old/locked.yaml": "its Compose file is gone"} {
+		file = "testdata/sim/" + file
+		in.write(file, "version: 1\nscenario: compose\nparams: {files: old.yaml}\nseed: 1\n")
+		in.prints("test", 2, file+" never runs", want)
+		in.do(os.Remove(filepath.Join(in.dir, file)))
 	}
 
 	in.write("store.sh", "[ \"$NOTE\" = fixed ] && exec sleep 100000\n"+lockingStore)

@@ -62,6 +62,7 @@ func anonymousPlan(t *testing.T, file string) string {
 	}
 	plan.Scenario, plan.Expect.Build, plan.Expect.Original = "any", "any", ""
 	plan.Expect.Causes = nil // only an unexpected violation has one, and the scenario expects its own
+	plan.Expect.Draws = nil  // only a go test records them
 	if data, err = planfile.Encode(plan); err != nil {
 		t.Fatal(err)
 	}

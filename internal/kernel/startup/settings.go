@@ -15,7 +15,7 @@ type Settings struct {
 	Audience advice.Audience // of the advice in messages
 	Test     schedule.Test   // gives the recipe of a seed whose faults are generated
 
-	Warning string // about the plan, for the report of its run
+	RecordsDraws bool // the plan of a failure lists the kinds of its draws, since users may rename them
 
 	// Age is for how long the servers run without clients and faults once the service is ready. A plan's start includes it.
 	Age time.Duration

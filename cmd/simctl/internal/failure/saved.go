@@ -36,6 +36,9 @@ func (f *Finds) TryPlan(ctx context.Context, session *hunt.Session, job hunt.Job
 	if err != nil || standing != hunt.IsPassed || job.Kind != hunt.Saved {
 		return err
 	}
+	if err := hunt.Stale(p.Plan, r.Result, p.Scenario.Subject().Run); err != nil {
+		return fmt.Errorf("%s: %w", p.Path, err)
+	}
 	near, err := f.failingNearby(p, r.Result)
 	if near != nil && err == nil {
 		_, _, err = enterPlan(session, hunt.Job{Kind: hunt.Saved, File: near.Path}, near)

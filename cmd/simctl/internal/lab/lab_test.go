@@ -51,8 +51,8 @@ func TestOnlyEarnedPassesAreSolved(t *testing.T) {
 		strings.Repeat("a print\n", 1000) + pass: Solved,
 		"":                                       NotSolved,
 		strings.TrimSuffix(pass, "0"):            NotSolved,
-		pass + " (the test skipped 3 of them)":   NotSolved,
-		pass + " without faults":                 NotSolved,
+		pass + " (the test skipped 3 other runs)": NotSolved,
+		pass + " without faults":                  NotSolved,
 	} {
 		var o Output
 		fmt.Fprintf(&o, "%s\n%s\n", text, watch.Finished)

@@ -16,6 +16,7 @@ import (
 	"distsim/faults"
 	"distsim/internal/child"
 	"distsim/internal/delve"
+	"distsim/internal/hunt"
 	"distsim/internal/lazyregexp"
 	"distsim/internal/self"
 	"distsim/internal/text/shell"
@@ -146,7 +147,7 @@ func (k *goTest) At(ctx context.Context, name string) (*Version, error) {
 // startOther starts a test in the folder of another version of its package, whose import path may differ.
 func (e *Env) startOther(ctx context.Context, dir string, env []string, test string) (*scenarios.Scenario, error) {
 	top, _, _ := strings.Cut(test, "/")
-	if tests := testsIn(dir); !slices.Contains(tests, top) {
+	if tests := hunt.TestsIn(dir); !slices.Contains(tests, top) {
 		return nil, fmt.Errorf("that version of the package has no test %s%s%s", top, onlyTests(tests), repairIt)
 	}
 	path, err := child.Go(ctx, dir, env, "list", "-find", "-e", "-f", "{{.ImportPath}}", ".")
@@ -165,23 +166,6 @@ func (e *Env) startOther(ctx context.Context, dir string, env []string, test str
 		plan.Expect = nil // an older distsim may not know all its keys
 		return host.Run(plan, o)
 	}}, nil
-}
-
-var testFunction = lazyregexp.New(`(?m)^func ((?:Test|Fuzz)[\pL\pN_]*)\(`)
-
-// testsIn lists the tests of the package in a folder.
-func testsIn(dir string) (names []string) {
-	files, _ := os.ReadDir(dir)
-	for _, f := range files {
-		if !strings.HasSuffix(f.Name(), "_test.go") {
-			continue
-		}
-		text, _ := os.ReadFile(filepath.Join(dir, f.Name()))
-		for _, m := range testFunction.Compiled().FindAllSubmatch(text, -1) {
-			names = append(names, string(m[1]))
-		}
-	}
-	return names
 }
 
 func onlyTests(names []string) string {
