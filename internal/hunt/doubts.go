@@ -35,7 +35,11 @@ func (s *Sweep) Doubts() doubt.Verdict {
 			all[i] = sampled
 		}
 	}
-	return doubt.Judge(all, s.Coverage.Accepted, s.proves)
+	v := doubt.Judge(all, s.Coverage.Accepted, s.proves)
+	if v.Class() >= doubt.Mistake { // the hunt may have ended too early to say anything about coverage
+		v.Notes = v.Notes.Only(func(d doubt.Doubt) bool { return d.Name.Kind().Class == doubt.Scope })
+	}
+	return v
 }
 
 // raised lists the doubts that the runs raise. One seed, and a system that is meant to fail, say nothing about coverage.

@@ -85,6 +85,17 @@ func (r Reason) Exit() int {
 	return 0
 }
 
+// Word begins the verdict of a test that does not pass for a reason.
+func (r Reason) Word() string {
+	switch {
+	case r == WrongSetUp:
+		return doubt.Mistake.String()
+	case r.Exit() == Doubted.Exit() && r != NoSeeds: // a test without any run has ended with an error of its own
+		return doubt.Inconclusive.String()
+	}
+	return doubt.Bug.String()
+}
+
 // Verdict is the reason that counts.
 func (s *Sweep) Verdict() Reason { return s.Reasons()[0] }
 

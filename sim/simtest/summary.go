@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"distsim/internal/advice"
-	"distsim/internal/doubt"
 	"distsim/internal/failure/cause"
 	"distsim/internal/guests"
 	"distsim/internal/hunt"
@@ -81,22 +80,17 @@ func (r *runner) sum(t *testing.T) {
 	if !t.Failed() {
 		r.decide(t, sweep)
 	}
-	word := doubt.Bug.String()
 	if sweep.Failed {
 		t.Fail()
 	} else {
-		hadFailed := t.Failed()
 		r.seen.fail(t, sweep, r.runs())
-		if class := sweep.Doubts().Class(); !hadFailed && class != doubt.Scope && class.Exit() == sweep.Verdict().Exit() {
-			word = class.String()
-		}
 	}
 	r.keepTolerated(t)
 	summary := r.seen.covered(r.cfg) + indentedLines(sweep.Doubts().Lines(r.seen.coverage.Runs))
 	if sweep.Undecided.Count > 0 {
 		summary += labelledLines("undecided", []string{sweep.Undecided.Describe(sweep.Ran)})
 	}
-	if !t.Failed() {
+	if !t.Failed() && started > 0 {
 		summary += r.settingsOfOthers() + r.gaps(t, offered > 1) + r.fewChecks()
 	}
 	lines := cause.Summary(sweep.Tallies, started-uint64(r.seen.skipped))
@@ -109,14 +103,14 @@ func (r *runner) sum(t *testing.T) {
 	if testing.Verbose() && guests.Linked && r.discards.Count() > 0 {
 		summary += r.discards.String() + "\n"
 	}
-	say(t, fmt.Sprintf("simtest: %s: %s\n%s", r.site.test, r.verdict(t.Failed(), word, offered), summary))
+	say(t, fmt.Sprintf("simtest: %s: %s\n%s", r.site.test, r.verdict(t.Failed(), sweep.Verdict(), offered), summary))
 }
 
 // verdict is the first line of the summary.
-func (r *runner) verdict(failed bool, word string, offered uint64) string {
+func (r *runner) verdict(failed bool, why hunt.Reason, offered uint64) string {
 	text := "PASS, " + r.found() + " in " + r.runs()
 	if failed {
-		text = word + " (see above) after " + r.runs()
+		text = why.Word() + " (see above) after " + r.runs()
 	}
 	if r.seen.StoppedBy != "" {
 		text += " (" + r.seen.StoppedBy + ")"

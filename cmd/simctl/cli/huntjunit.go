@@ -25,7 +25,7 @@ func (a *app) writeJUnit(s *subject.Subject, rep *scenarios.HuntReport, v verdic
 	}
 	t = cmp.Or(t, &testReport{lines: coverageLines(rep)})
 	whole := gotest.Result{Name: "seeds", Action: gotest.Pass, Message: v.word() + ", " + v.reason, Elapsed: time.Duration(rep.WallNS)}
-	whole.Output = escape.Text(whole.Message + "\n" + strings.Join(slices.Concat(doubtLines(rep), t.lines), "\n") + "\n" + t.logs)
+	whole.Output = escape.Text(whole.Message + "\n" + strings.Join(slices.Concat(standingDoubts(rep), t.lines), "\n") + "\n" + t.logs)
 	if v.exit != exitOK {
 		whole.Action = gotest.Fail
 	}

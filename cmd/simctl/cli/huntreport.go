@@ -18,7 +18,7 @@ import (
 
 // showHunt prints the failures of a hunt, statistics, and what to do next.
 func (a *app) showHunt(rep *scenarios.HuntReport, v verdict, test *testReport, f *huntFlags) {
-	a.showDoubts(rep)
+	a.showStandingDoubts(rep)
 	if test != nil {
 		a.showTest(test, rep, v, f)
 	} else {
@@ -34,8 +34,8 @@ func (a *app) showHunt(rep *scenarios.HuntReport, v verdict, test *testReport, f
 	fmt.Fprintln(a.err, a.timeTaken(rep, f))
 }
 
-// doubtLines explain the doubts that keep a hunt from passing.
-func doubtLines(rep *scenarios.HuntReport) []string {
+// standingDoubts explain the doubts that keep a hunt from passing.
+func standingDoubts(rep *scenarios.HuntReport) []string {
 	how := doubt.InFlags
 	if rep.Test != nil {
 		how = doubt.InCompose
@@ -43,8 +43,8 @@ func doubtLines(rep *scenarios.HuntReport) []string {
 	return mapped(rep.Doubts.Explain(rep.Coverage.Runs, how), printable)
 }
 
-func (a *app) showDoubts(rep *scenarios.HuntReport) {
-	if lines := doubtLines(rep); len(lines) > 0 {
+func (a *app) showStandingDoubts(rep *scenarios.HuntReport) {
+	if lines := standingDoubts(rep); len(lines) > 0 {
 		a.out.printf("\n%s\n", strings.Join(lines, "\n"))
 	}
 }

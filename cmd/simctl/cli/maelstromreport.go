@@ -277,7 +277,7 @@ func (a *app) showMaelstrom(r *maelstromReport, rep *scenarios.HuntReport, v sce
 	if r.Failure != nil && len(failedPlans(rep)) == 0 { // or the headline is about a plan
 		a.out.printf("  %s\n", r.Failure.sentence())
 	}
-	a.showDoubts(rep)
+	a.showStandingDoubts(rep)
 	if len(r.Extra) > 0 {
 		a.out.printf("\nChecks that Maelstrom lacks: %s\n", verdictFail)
 	}

@@ -76,7 +76,7 @@ func (a *app) reportMerged(rep *scenarios.HuntReport, f *huntFlags) error {
 	}
 	return a.conclude(title, v, f.json, rep, func() {
 		if v.exit == why.Exit() {
-			a.showDoubts(rep)
+			a.showStandingDoubts(rep)
 		}
 		if findings := append(planFindings(rep), huntFindings(rep, v.word(), true)...); len(findings) > 0 {
 			a.out.printf("\n%s\n", strings.Join(findings, "\n"))
