@@ -132,9 +132,10 @@ func TestPassNamesTheFaultsThatWereOff(t *testing.T) {
 func TestAddedFaultsThatCannotApplyAreNamed(t *testing.T) {
 	added := Standard().WithDroppedConnections()
 	added.Faults.Kinds = append(added.Faults.Kinds, "recreate")
-	empty := func(*sim.World) {}
+	empty := sim.New(sim.Config{})
+	defer empty.Close()
 	if got := added.complete().inapplicable(empty); len(got) != 2 {
-		t.Errorf("got %q, want a line for recreate and one for drop_connection", got)
+		t.Errorf("got %q, want a doubt for recreate and one for drop_connection", got)
 	}
 	if got := Standard().complete().inapplicable(empty); got != nil {
 		t.Errorf("by default: got %q", got)

@@ -37,8 +37,8 @@ func (b *bricked) Step(env *sim.Env, from sim.NodeID, m sim.Message) {
 	}
 }
 
-// accepting is storm with the doubts of a variable.
-func accepting() Config {
+// acceptingDoubts is storm with the doubts of a variable.
+func acceptingDoubts() Config {
 	cfg := storm
 	cfg.Accept = strings.Fields(strings.ReplaceAll(os.Getenv("ACCEPT"), ",", " "))
 	return cfg
@@ -81,7 +81,7 @@ var doubtful = map[string]func(*Config) func(*testing.T, *sim.World){
 func init() {
 	for name, test := range doubtful {
 		properties["doubtful "+name] = func(t *testing.T) {
-			cfg := accepting()
+			cfg := acceptingDoubts()
 			build := test(&cfg)
 			cfg.Parallel = os.Getenv("PARALLEL") != ""
 			if os.Getenv("RAPID_CHECKS") != "" {

@@ -12,11 +12,14 @@ var (
 	active   atomic.Int32 // runs that are not waiting at the entrance
 )
 
+// firstSeeds wait longest, so that a test with parallel runs still has some that are watched.
+const firstSeeds = 100
+
 // patience is how many milliseconds a run waits for the others to end.
 func (w *Watch) patience() int {
 	switch {
 	case w.World.Seed() <= firstSeeds:
-		return 200
+		return 100
 	case w.Depth >= Messages:
 		return 20
 	}

@@ -30,15 +30,13 @@ const (
 	Messages
 )
 
-// firstSeeds are always watched for shared memory, and wait for parallel runs to make room.
-const firstSeeds = 7
 
 // DepthOf is that of a seed's first run. The shares are prime, so that they meet every recipe.
 func DepthOf(seed uint64) Depth {
 	switch {
 	case seed%509 == 4:
 		return Messages
-	case seed%7 == 1 || seed <= firstSeeds:
+	case seed%7 == 1 || seed < 8:
 		return Memory
 	}
 	return Code
