@@ -137,6 +137,9 @@ func newScenes(in *Installed, m Model, st style, x *Excerpt) *scenes {
 func (s *scenes) start() {
 	s.at = s.w.Now()
 	s.spending.began = s.at
+	if s.events > 0 && s.w.Internals().State().WarmUp > 0 { // the events so far have had no faults
+		s.events += s.w.Events()
+	}
 	s.w.AddInvariant(sim.Observe(s.steps.observe))
 	if s.dense != nil {
 		s.played = make([]int, len(s.dense))

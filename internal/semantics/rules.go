@@ -608,3 +608,21 @@ const (
 	//  - since: first get [those for an elected leader](guest-runs.md#themes)
 	ProbedElections Rule = 7
 )
+
+// The work of the clients, since version 8.
+const (
+	// LongWorkloads: a [long workload](testing.md#long-workloads) under `Standard`
+	//  - before: has faults only at its start, and no more time than a short one
+	//  - since: has faults at a point that the seed chooses, and time to end
+	LongWorkloads Rule = 8
+
+	// ClientsGoOn: clients that are still being served at the end of the recovery phase, in a test without an audit
+	//  - before: are cut off
+	//  - since: [go on](runs.md#late-or-lost), unless there is a deadline
+	ClientsGoOn Rule = 8
+
+	// SlowAudits: a service in `protocoltest` that keeps the audit waiting for longer than `MaxStall` or `Live.Bound`
+	//  - before: passes
+	//  - since: violates `serves-clients`
+	SlowAudits Rule = 8
+)

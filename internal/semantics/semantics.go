@@ -14,7 +14,7 @@ package semantics
 // The oldest and the newest version.
 const (
 	First   = 1
-	Current = 7
+	Current = 8
 )
 
 // Known reports whether this build has a version.

@@ -42,6 +42,7 @@ func (c resolved) adapted(plan faults.Plan, build func(w *sim.World)) (*run.Syst
 			scale.Lead = recovery.Lead
 			scale.Age = 0 // its outages age the servers
 		}
+		scale = c.withLongWorkload(scale, plan)
 		scale.LastPartition = recipe.Theme == schedule.DivergingLogs && plan.Faults == nil && c.Script == nil && c.Faults.Patterns
 		options := c.rounds(scale, plan, build)
 		if c.Faults.Patterns && c.Faults.Allows("clock_drift") && plan.Faults == nil && isFast(plan.Seed, scale, recipe, options.Table) {
@@ -151,6 +152,21 @@ func (c resolved) withBudget(m *measured, plan faults.Plan, recipe schedule.Reci
 	scale.Boots = m.control.Cost.Boots(scale.Age, func(id sim.NodeID) bool {
 		return id.IsServer() || slices.ContainsFunc(c.Faults.ClientKinds, func(k faults.Kind) bool { return k != "pause" })
 	})
+	return scale
+}
+
+// withLongWorkload moves the fault phase of a seed to some point of a long workload. A test that sets the length of
+// that phase may count on when it begins.
+func (c resolved) withLongWorkload(scale timescale.Scale, plan faults.Plan) timescale.Scale {
+	generated := plan.Faults == nil && c.Script == nil && len(c.Faults.Kinds) > 0 && !c.noFaults && !c.listsFaults
+	switch {
+	case !plan.Rules().Has(semantics.LongWorkloads):
+		scale.ClientWork, scale.Unfinished = 0, false
+	case generated && c.Chaos == 0 && scale.Lead == 0:
+		if warmUp := scale.PointOfWork(plan.Seed); warmUp > 0 {
+			scale.WarmUp, scale.BootSeed = warmUp, 0 // a shared seed would decide most of the run
+		}
+	}
 	return scale
 }
 

@@ -56,7 +56,7 @@ func inputOf[In any](inputs *rapid.Generator[In], build func(w *sim.World, in In
 		mu.Lock()
 		defer mu.Unlock()
 		if text != latest {
-			latest, scale = text, &measured{}
+			latest, scale = text, &measured{ofInput: true}
 		}
 		if c.Adapt {
 			c.measured = scale

@@ -18,6 +18,8 @@ type measured struct {
 	once  sync.Once
 	scale timescale.Scale
 
+	ofInput bool // each input of the test is measured
+
 	control timescale.Control
 	told    sync.Once
 
@@ -97,6 +99,7 @@ func (c resolved) measurable(build func(w *sim.World)) timescale.Test {
 			c.addProbe(w)
 		},
 		Setup: c.Setup, Audit: c.Audit, Hang: c.Hang, Scripted: c.Script != nil, AllowNoSuccess: c.AllowNoSuccess,
+		OneOfMany: c.measured != nil && c.measured.ofInput,
 	}
 	if c.Probe != nil {
 		test.Probed = &c.Faults

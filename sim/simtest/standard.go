@@ -43,7 +43,8 @@ import (
 //
 // Disks keep what was synced. Clocks are exact unless you call [Config.WithClockSkew], and clients do not crash unless
 // you call [Config.WithClientCrashes]. No connection hangs forever unless you call [Config.WithDroppedConnections].
-// Latencies and the lengths of faults follow the protocol's timeouts; see Config.Adapt.
+// Latencies and the lengths of faults follow the protocol's timeouts; see Config.Adapt. If the workload is long, each seed
+// has its faults at another point of it, and the clients get the time to finish.
 //
 // The test runs 3,000 seeds, but stops early after about 40 seconds of CPU time, or halfway to go test's timeout. If
 // you set Seeds to another number, all of them run.

@@ -31,6 +31,12 @@ type Settings struct {
 	SparesFirst bool  // the scenes planner waits for the first operation that succeeds
 	Exceptions  bool  // an uncaught exception fails the run
 
+	// ClientWork is for how long the clients of a long workload are busy without faults; 0 for any other workload.
+	ClientWork time.Duration
+
+	// Unfinished says that the clients did not finish in a long run without faults, so they get no extra time for that.
+	Unfinished bool
+
 	// LastPartition has the liveness phase stop the first group of the latest partition, so that the others must serve.
 	LastPartition bool
 
@@ -40,7 +46,7 @@ type Settings struct {
 	// The run has a boot of its own if it is 0.
 	BootSeed uint64
 
-	// WarmUp is for how long the clients run under BootSeed, before the first fault.
+	// WarmUp is for how long the clients run before the first fault, under BootSeed if there is one.
 	WarmUp time.Duration
 
 	// These change only the cost of a run, so no plan has them.
@@ -65,7 +71,9 @@ const (
 	LateParam         = "late_timers"
 	FastRestartsParam = "fast_restarts"
 	LivenessParam     = "liveness"
+	ClientsParam      = "clients"
 
 	Fail          = "fail"           // the value of ExceptionsParam
 	LastPartition = "last_partition" // that of LivenessParam
+	Unfinished    = "unfinished"     // that of ClientsParam
 )

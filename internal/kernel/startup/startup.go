@@ -35,6 +35,9 @@ type State struct {
 	Protocol bool          // the clients are its handlers, which depend on the rules
 	Patience time.Duration // for how much longer than the recovery phase they may ask a service that has stalled
 
+	// LiveBound is the time in which the test promises an answer once the faults have stopped; 0: it promises none.
+	LiveBound time.Duration
+
 	// Elects says that the servers elect a leader, whatever their views and traffic show. A world's build function sets it.
 	Elects bool
 

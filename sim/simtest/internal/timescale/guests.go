@@ -64,7 +64,8 @@ func measureGuests(test Test) (_ Scale, control Control) {
 		}}
 	}
 	opt := run.Options{MaxRecords: controlRecords, Hang: test.Hang, Brief: true}
-	if r, startup, err := runWhenReady(&system, test, opt, &cost); err == nil && len(r.Phases) > 0 {
+	r, startup, err := runWhenReady(&system, test, opt, &cost)
+	if err == nil && len(r.Phases) > 0 {
 		busy, control = time.Duration(r.Phases[0].To-r.Phases[0].From), controlOf(r)
 		restore()
 		control.Replicas = asked.areReplicas(r.World)
@@ -104,7 +105,7 @@ func measureGuests(test Test) (_ Scale, control Control) {
 	// TCP doubles its wait, so after a fault it can be silent for as long again. Clients often wait for 30 seconds.
 	s.Quiet = rounded(s.Chaos + 10*s.Timeout + time.Minute)
 	s.Chaos += s.LateWork
-	return s, control
+	return s.withWorkload(test, r), control
 }
 
 // firstSuccess is the operation of the workload that succeeded first; nil if none did.

@@ -27,7 +27,7 @@ type Scale struct {
 
 	SyncTime time.Duration // of every sync, in a seed with fast disks; 0: it follows from Latency
 
-	hold.Settings // handlers have only Age; LateWork is a part of Chaos
+	hold.Settings // LateWork is a part of Chaos
 
 	Awaited Awaited // only for test commands; nil: a run finds them itself
 }
@@ -69,7 +69,7 @@ type field struct {
 
 func (s *Scale) fields() []field {
 	return []field{{"latency", &s.Latency}, {"timeout", &s.Timeout}, {"fault_phase", &s.Chaos}, {"recovery_phase", &s.Quiet}, {"long_fault", &s.Long}, {WatchParam, &s.Watch},
-		{hold.AgeParam, &s.Age}, {"late_work", &s.LateWork},
+		{hold.AgeParam, &s.Age}, {"late_work", &s.LateWork}, {"client_work", &s.ClientWork},
 		{hold.LeadParam, &s.Lead}, {hold.LateParam, &s.LateAfter}, {hold.WarmUpParam, &s.WarmUp}, {"sync", &s.SyncTime}}
 }
 
@@ -99,6 +99,9 @@ func (s Scale) List() []faults.Param {
 	if s.LastPartition {
 		params = append(params, faults.Param{Name: hold.LivenessParam, Value: hold.LastPartition})
 	}
+	if s.Unfinished {
+		params = append(params, faults.Param{Name: hold.ClientsParam, Value: hold.Unfinished})
+	}
 	return params
 }
 
@@ -120,6 +123,9 @@ func (s *Scale) set(p faults.Param) (err error) {
 	case hold.LivenessParam:
 		s.LastPartition = true
 		return expect(p, hold.LastPartition)
+	case hold.ClientsParam:
+		s.Unfinished = true
+		return expect(p, hold.Unfinished)
 	case hold.BootSeedParam, hold.FastRestartsParam:
 		return s.setSharing(p)
 	case awaitedParam:
@@ -129,7 +135,7 @@ func (s *Scale) set(p faults.Param) (err error) {
 	fields := s.fields()
 	i := slices.IndexFunc(fields, func(f field) bool { return f.name == p.Name })
 	if i < 0 {
-		return fmt.Errorf("the plan has the parameter %q, but this test has only latency, timeout, fault_phase, recovery_phase, long_fault, watch, age, late_work, episodes, late_timers, exceptions, liveness, awaited, boots, boot_seed, warm_up, fast_restarts and sync", p.Name)
+		return fmt.Errorf("the plan has the parameter %q, but this test has only latency, timeout, fault_phase, recovery_phase, long_fault, watch, age, late_work, client_work, clients, episodes, late_timers, exceptions, liveness, awaited, boots, boot_seed, warm_up, fast_restarts and sync", p.Name)
 	}
 	d, err := time.ParseDuration(p.Value)
 	if err != nil || d < shortest || d > longest {
@@ -166,6 +172,7 @@ func Of(params []faults.Param, measure func() Scale) (Scale, error) {
 		}
 		s.BootSeed = cmp.Or(s.BootSeed, m.BootSeed)
 		s.LastPartition = s.LastPartition || m.LastPartition
+		s.Unfinished = s.Unfinished || m.Unfinished
 	}
 	return s, nil
 }
@@ -186,12 +193,13 @@ type Test struct {
 
 	Scripted       bool // its clients do not wait for the servers
 	AllowNoSuccess bool
+	OneOfMany      bool // it is measured for each of many inputs, so that must be cheap
 }
 
 // Measure runs the world of a test twice, with seed 1 and without faults: once to see its timers,
 // and once on the network that suits them, to see how long the clients are busy. The configuration's own
 // latencies are used where it has any. Failures of these runs are left to the runs of the test. It also returns what
-// else the second run has shown and, without guests, fills in idle.
+// else the second run has shown and, without guests, fills in idle. If the clients outlast that run, a third looks for their end.
 func Measure(test Test, idle *Idle) (_ Scale, control Control) {
 	world, build, hang := test.World, test.Build, test.Hang
 	var seen timers
@@ -225,7 +233,8 @@ func Measure(test Test, idle *Idle) (_ Scale, control Control) {
 		types.Watch(setup.World)
 		idle.watch(setup, s.Timeout)
 	}}
-	if r, err := second.Run(noFaults(), run.Options{MaxRecords: 1_000_000, Hang: hang}); err == nil && len(r.Phases) > 0 {
+	r, err := second.Run(noFaults(), run.Options{MaxRecords: handlerRecords, Hang: hang})
+	if err == nil && len(r.Phases) > 0 {
 		busy, control = time.Duration(r.Phases[0].To-r.Phases[0].From), controlOf(r)
 		control.Messages = messages.rounded()
 		control.Servers = len(r.Servers)
@@ -237,8 +246,11 @@ func Measure(test Test, idle *Idle) (_ Scale, control Control) {
 		idle.Known = idle.Known || r.Verdict().Broken() // if that was after the clients, only a seed that goes on shows it
 	}
 	s.Chaos = s.faultPhase(busy)
-	return s, control
+	return s.withWorkload(test, r), control
 }
+
+// handlerRecords limits a run that measures handlers.
+const handlerRecords = 1_000_000
 
 // faultPhase suits clients that are busy for so long without faults.
 func (s Scale) faultPhase(busy time.Duration) time.Duration {
