@@ -34,12 +34,15 @@ func (c GuestTwoPhaseCommit) Config() simtest.Config {
 	s := c.settings()
 	cfg := audited(s.node(c.Client, auditing))
 	cfg.Judge = service.AtomicCommit
-	cfg.Live = &simtest.Live{Servers: s.Servers, Bound: max(200*c.Timeout, reconnectTime), Client: s.node(c.Client, probing)}
+	cfg.Live = &simtest.Live{Servers: s.Servers, Bound: c.bound(), Client: s.node(c.Client, probing)}
 	if slices.ContainsFunc(c.Participants, showsTransactions) {
 		cfg.AtRest = c.noneInDoubt
 	}
 	return cfg
 }
+
+// bound is that of the liveness check.
+func (c GuestTwoPhaseCommit) bound() time.Duration { return max(200*c.Timeout, reconnectTime) }
 
 // Build adds the servers, clients and invariants to a world, which must have no other servers.
 func (c GuestTwoPhaseCommit) Build(w *sim.World) {
@@ -51,6 +54,7 @@ func (c GuestTwoPhaseCommit) Build(w *sim.World) {
 		w.AddServer(server)
 	}
 	observeDecisions(w, servers)
+	watchAudit(w, c.bound())
 	for range clients {
 		w.AddClient(s.node(c.Client, writing))
 	}

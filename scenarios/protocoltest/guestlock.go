@@ -36,10 +36,13 @@ const pollsPerLease = 100
 func (l GuestLock) Config() simtest.Config {
 	s := l.settings()
 	cfg := audited(s.node(l.Client, auditing))
-	cfg.Live = &simtest.Live{Servers: len(l.Servers), Bound: max(100*l.Lease, reconnectTime), Client: s.node(l.Client, probing)}
+	cfg.Live = &simtest.Live{Servers: len(l.Servers), Bound: l.bound(), Client: s.node(l.Client, probing)}
 	cfg.Judge = simtest.Judges(fencingIfAny, service.OneHolder(l.tolerance()))
 	return cfg
 }
+
+// bound is that of the liveness check.
+func (l GuestLock) bound() time.Duration { return max(100*l.Lease, reconnectTime) }
 
 // tolerance is two polls of a holder, whose clock may be slow.
 func (l GuestLock) tolerance() time.Duration { return 2 * l.Lease / pollsPerLease }
@@ -62,6 +65,7 @@ func (l GuestLock) Build(w *sim.World) {
 	for _, server := range l.Servers {
 		w.AddServer(server)
 	}
+	watchAudit(w, l.bound())
 	for range clients {
 		w.AddClient(s.node(l.Client, writing))
 	}

@@ -39,9 +39,12 @@ func (r GuestRaft) Config() simtest.Config {
 	s := r.settings()
 	cfg := audited(s.node(r.Client, auditing))
 	cfg.Judge = simtest.Linearizable(spec.KV())
-	cfg.Live = &simtest.Live{Servers: s.Servers/2 + 1, Bound: max(failovers*r.Timeout, reconnectTime), Client: s.node(r.Client, probing)}
+	cfg.Live = &simtest.Live{Servers: s.Servers/2 + 1, Bound: r.bound(), Client: s.node(r.Client, probing)}
 	return cfg
 }
+
+// bound is that of the liveness check.
+func (r GuestRaft) bound() time.Duration { return max(failovers*r.Timeout, reconnectTime) }
 
 // Build adds the servers, clients and invariants to a world, which must have no other servers.
 func (r GuestRaft) Build(w *sim.World) {
@@ -52,6 +55,7 @@ func (r GuestRaft) Build(w *sim.World) {
 		w.AddServer(server)
 	}
 	w.Internals().State().Elects = true
+	watchAudit(w, r.bound())
 	group := raftmirror.Observe(w, w.Servers(), stateFields(r.Servers[0]))
 	if group != nil {
 		w.AddInvariant(stateFits(func() (sim.NodeID, string) { return sim.Server(1), group.Missing() }))

@@ -15,8 +15,10 @@ import (
 // which the audit cannot see, since that begins when they have ended.
 //
 // A client keeps asking until it or another is served, so the service need not be fair. After a long stall without
-// faults, all clients end. That is a violation if the audit then succeeds promptly. Otherwise the clients were not
-// the cause: the service is slow to recover, or the audit fails.
+// faults, all clients end. That is a violation, unless the service is only slow to start or to recover: it has served
+// nobody since the faults, and keeps the audit waiting too. The audit must not wait for longer than the limit either.
+//
+// The verdict comes when the audit succeeds. One that never does violates a property of its own.
 type stallWatch struct {
 	world   *sim.World
 	limit   time.Duration // 0: the rules of the run lack this check
@@ -24,6 +26,7 @@ type stallWatch struct {
 
 	abandoned bool // the clients begin no further operation
 	stall     *sim.Violation
+	recovered bool // the service had worked between the last fault and the stall
 }
 
 func watchStalls(w *sim.World, limit time.Duration, symptom string) *stallWatch {
@@ -65,9 +68,12 @@ func (s *stallWatch) ask(client sim.NodeID, symptom string, excused func() bool)
 		if s.abandoned || excused() {
 			return false
 		}
-		since := max(began, w.HealthySince(slices.Concat(w.Servers(), w.Clients())...))
-		if w.Now()-since >= sim.Time(s.limit) {
-			s.stall = s.violation(client, symptom, since)
+		healthy := w.HealthySince(slices.Concat(w.Servers(), w.Clients())...)
+		if since := max(began, healthy); w.Now()-since >= sim.Time(s.limit) {
+			s.stall = stallOf(w, client, symptom, since, s.limit, "the audit succeeded once the clients had ended")
+			s.recovered = slices.ContainsFunc(w.PeekHistory(), func(op history.Op) bool {
+				return op.Outcome == history.OK && sim.Time(op.InvokedAt) >= healthy
+			})
 		}
 		s.abandoned = s.stall != nil || w.Now()-began >= sim.Time(s.patience())
 		return !s.abandoned
@@ -76,30 +82,37 @@ func (s *stallWatch) ask(client sim.NodeID, symptom string, excused func() bool)
 
 func never() bool { return false }
 
-func (s *stallWatch) violation(client sim.NodeID, symptom string, since sim.Time) *sim.Violation {
+// stallOf is the violation of a client that has asked in vain for some time. The ending says what happened afterwards.
+func stallOf(w *sim.World, client sim.NodeID, symptom string, since sim.Time, limit time.Duration, ending string) *sim.Violation {
 	headline := symptom + " while all nodes were healthy"
 	return &sim.Violation{
-		Stalled: true, Nodes: append([]sim.NodeID{client}, s.world.Servers()...), At: s.world.Now(), Seq: s.world.Trace().Len,
+		Stalled: true, Nodes: append([]sim.NodeID{client}, w.Servers()...), At: w.Now(), Seq: w.Trace().Len,
 		Headline: headline, Evidence: evidence.Symptomf("%s", headline),
-		Detail: fmt.Sprintf("%s for %v after %v, although all nodes were healthy and %v kept asking; the audit succeeded once the clients had ended",
-			symptom, s.limit, time.Duration(since).Round(time.Millisecond), client),
+		Detail: fmt.Sprintf("%s for %v after %v, although all nodes were healthy and %v kept asking; %s",
+			symptom, limit, time.Duration(since).Round(time.Millisecond), client, ending),
 	}
 }
 
-func (*stallWatch) Name() string { return "serves-clients" }
+const servesClients = "serves-clients"
+
+func (*stallWatch) Name() string { return servesClients }
 
 func (s *stallWatch) Check(w *sim.World, id sim.NodeID) *sim.Violation {
-	if s.stall == nil || !id.IsClient() {
+	switch {
+	case !id.IsClient():
 		return nil
+	case s.stall != nil && s.isConfirmed(w.PeekHistory()):
+		return s.stall
 	}
-	h := w.PeekHistory()
+	return slowAudit(w, s.limit, "MaxStall")
+}
+
+// isConfirmed reports whether the audit has just succeeded, and its wait is no excuse for the stall.
+func (s *stallWatch) isConfirmed(h []history.Op) bool {
 	last := &h[len(h)-1]
 	if !last.Audit || last.Outcome != history.OK {
-		return nil
+		return false
 	}
 	first := slices.IndexFunc(h, func(op history.Op) bool { return op.Audit })
-	if last.ReturnedAt-h[first].InvokedAt > s.limit/4 {
-		return nil
-	}
-	return s.stall
+	return s.recovered || last.ReturnedAt-h[first].InvokedAt <= s.limit/4
 }

@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"distsim/faults"
 	"distsim/internal/semantics"
 	"distsim/internal/semantics/semanticstest"
 	"distsim/scenarios/protocoltest"
@@ -83,6 +84,91 @@ func TestBankMustServeLivingClients(t *testing.T) {
 		return myBank.State(server, id)
 	}
 	semanticstest.Sides(t, semantics.KeepsServing, "", "serves-clients", func(version int) string { return violated(t, b, version) })
+}
+
+// The lock works, and then stalls for so long that it keeps the audit waiting too. A plan of any version must fail.
+func TestSlowAuditExcusesNoStall(t *testing.T) {
+	l := lockThat(func(_ *lockServer, now time.Duration, _ int) bool { return now > 2*leaseTime && now < 50*leaseTime })
+	for _, version := range []int{semantics.KeepsServing.Since(), semantics.Current} {
+		if got := violated(t, l, version); got != "serves-clients" {
+			t.Errorf("semantics %d: got a violation of %q, want serves-clients", version, got)
+		}
+	}
+}
+
+// deaf ignores all messages for some time after it has first heard from the audit.
+type deaf struct {
+	sim.Node
+	world         *sim.World
+	length, until time.Duration
+}
+
+func (s *deaf) Step(env *sim.Env, from sim.NodeID, m sim.Message) {
+	if h := s.world.PeekHistory(); s.until == 0 && len(h) > 0 && h[len(h)-1].Audit {
+		s.until = env.Elapsed() + s.length
+	}
+	if env.Elapsed() >= s.until {
+		s.Node.Step(env, from, m)
+	}
+}
+
+// deafToAudit is the property that an adapter violates if its servers keep the audit waiting, or "".
+func deafToAudit(t *testing.T, cfg simtest.Config, version int, length time.Duration, build func(*sim.World, func(sim.Node) sim.Node)) string {
+	o, err := simtest.Replay(cfg, faults.Plan{Seed: 1, Semantics: version, Faults: []faults.Entry{}}, func(w *sim.World) {
+		build(w, func(server sim.Node) sim.Node { return &deaf{Node: server, world: w, length: length} })
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if len(o.Findings) == 0 {
+		return ""
+	}
+	return o.Findings[0].Property
+}
+
+func TestAuditMustBeServedInTime(t *testing.T) {
+	lock := func(w *sim.World, wrap func(sim.Node) sim.Node) {
+		l := myLock
+		l.Server = func() sim.Node { return wrap(myLock.Server()) }
+		l.Build(w)
+	}
+	bank := func(w *sim.World, wrap func(sim.Node) sim.Node) {
+		b := myBank
+		b.Coordinator = func(owners map[string]sim.NodeID) sim.Node { return wrap(myBank.Coordinator(owners)) }
+		b.State = func(server sim.Node, id history.ID) protocoltest.TxState {
+			if s, ok := server.(*deaf); ok {
+				server = s.Node
+			}
+			return myBank.State(server, id)
+		}
+		b.Build(w)
+	}
+	store := func(w *sim.World, wrap func(sim.Node) sim.Node) {
+		s := myChain
+		s.Server = func() sim.Node { return wrap(myChain.Server()) }
+		s.Build(w)
+	}
+	patient := myChain.Config()
+	patient.Live.Bound *= 10
+	for name, c := range map[string]struct {
+		cfg   simtest.Config
+		build func(*sim.World, func(sim.Node) sim.Node)
+		limit time.Duration
+	}{
+		"lock":               {myLock.Config(), lock, 30 * leaseTime},
+		"bank":               {myBank.Config(), bank, 100 * myBank.Timeout},
+		"store":              {myChain.Config(), store, 200 * chainTimeout},
+		"store with a bound": {patient, store, patient.Live.Bound},
+	} {
+		t.Run(name, func(t *testing.T) {
+			semanticstest.Sides(t, semantics.SlowAudits, "", "serves-clients", func(version int) string {
+				return deafToAudit(t, c.cfg, version, 3*c.limit, c.build)
+			})
+			if got := deafToAudit(t, c.cfg, semantics.Current, c.limit*9/10, c.build); got != "" {
+				t.Errorf("within the limit: got a violation of %s, want none", got)
+			}
+		})
+	}
 }
 
 func TestUnfairAndSlowLocksPass(t *testing.T) {

@@ -108,6 +108,7 @@ func (s Store) quorumOf(n int) int {
 
 func (s Store) addServers(w *sim.World) {
 	w.Internals().State().Protocol = true
+	watchAudit(w, failovers*s.Timeout)
 	for range s.Servers {
 		w.AddServer(s.Server)
 	}
