@@ -74,7 +74,7 @@ func (t *attempt) unexercised(r *Result) (all doubt.List) {
 	if len(r.Operations) > 0 && len(r.Properties) == 0 && t.setup.Judge == nil && t.setup.Check == nil && len(machines) == 0 {
 		all.Add(doubt.New(doubt.NoChecker, "set Config.Judge, for example to simtest.Linearizable(…)", "clients record operations, but no checker reads them"))
 	}
-	if t.complete && t.system.NoDeadline && !t.withoutClients() && !w.ClientsDone() {
+	if t.complete && t.system.NoDeadline && !t.withoutClients() && r.Unfinished {
 		all.Add(doubt.New(doubt.UnfinishedClients, advice.EndClients.For(t.settings.Audience), "some client was still running at the end of every run, so the rest of its work was not tested"))
 	}
 	if t.setup.Rest != nil && t.setup.Rest.Open != nil && len(r.Restless) > 0 {
