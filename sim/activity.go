@@ -1,9 +1,10 @@
 package sim
 
-// Activity counts how often a node has waited, run slowly or depended on its clocks. The counts show whether a fault
+// Activity counts how often a node has received a message, waited, run slowly or depended on its clocks. The counts show whether a fault
 // had any effect on the node. For example, a pause had no effect if Waits did not grow while it lasted. The counts are
 // not part of the trace hash.
 type Activity struct {
+	Messages   uint64 // that it has received
 	Waits      uint64 // messages, timers and sends held up by a paused or busy process
 	SlowSteps  uint64 // steps that took time
 	WallReads  uint64 // calls of Env.Now

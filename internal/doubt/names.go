@@ -54,6 +54,7 @@ const (
 	UnusedSetting Name = "unused-setting"
 	UnsoundModel  Name = "unsound-model"
 	SharedMemory  Name = "shared-memory"
+	SharedMessage Name = "shared-message"
 	RealWorld     Name = "real-world"
 	OuterVariable Name = "outer-variable"
 	LostChange    Name = "value-receiver"
@@ -87,10 +88,10 @@ var Kinds = []Kind{
 	{FailingOperations, Inconclusive, Share, "most operations of guests end in one error, or in half of the runs none succeeds while the faults last"},
 	{NeverServedAgain, Inconclusive, Share, "in a fifth of the runs, no operation succeeds any more after some fault"},
 	{UnfinishedClients, Inconclusive, Absence, "the clients never finish their work"},
-	{NoFaults, Inconclusive, Absence, "the test lists faults, but none takes effect"},
+	{NoFaults, Inconclusive, Absence, "the test lists faults, but none takes effect, or none before the last operation"},
 	{MissingCoverage, Inconclusive, Absence, "no run reaches an item of the required coverage"},
 	{UnusedChoice, Inconclusive, Absence, "a listed value or an action is never used, or `Buggify` is never asked"},
-	{SkippedRuns, Inconclusive, Absence, "the test skips every run"},
+	{SkippedRuns, Inconclusive, Certain, "the test skips every run"},
 	{Undecided, Inconclusive, Seen, "a checker cannot decide a history that points to a bug"},
 	{OtherCause, Inconclusive, Certain, "seeds fail with a known cause, although the plan of that cause passes"},
 	{NoBaseline, Inconclusive, Seen, "the test has a probe, but the checks of recovery lack a complete run without faults to compare with"},
@@ -101,10 +102,11 @@ var Kinds = []Kind{
 	{UnusedSetting, Mistake, Certain, "a setting cannot take effect"},
 	{UnsoundModel, Mistake, Seen, "a model changes or shares its states, is not deterministic, or accepts a real answer as unknown"},
 	{SharedMemory, Mistake, Seen, "nodes, boots or runs share memory that changes"},
+	{SharedMessage, Mistake, Seen, "a node changes memory that another one has from a message"},
 	{RealWorld, Mistake, Certain, "the code of a node uses the real clock, files, network, randomness or goroutines"},
 	{OuterVariable, Mistake, Certain, "the code of a server changes a variable outside the node"},
 	{LostChange, Mistake, Certain, "a method of a node changes a copy of its receiver"},
-	{BadRecording, Mistake, Certain, "a guest records operations or assertions in a way that hides them or leaks a secret"},
+	{BadRecording, Mistake, Certain, "the liveness probe records a success without any reply, or a guest records operations or assertions in a way that hides them or leaks a secret"},
 	{EarlyExit, Mistake, Seen, "without any fault, a server exits with 0, or a client returns before its work is done"},
 	{LoopbackOnly, Mistake, Seen, "without any fault, a node calls a server that listens only on localhost"},
 

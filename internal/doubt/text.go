@@ -39,7 +39,7 @@ func (d Doubt) Among(runs int) string {
 // Explain has some lines for each doubt that stands after so many runs: the remedy, the reason, and how to accept it.
 func (v Verdict) Explain(runs int, how Setting) (lines []string) {
 	for i, d := range v.Standing {
-		if d.Remedy != "" {
+		if d.Remedy != "" && (i == 0 || v.Standing[i-1].Remedy != d.Remedy) {
 			first, size := utf8.DecodeRuneInString(d.Remedy)
 			lines = append(lines, string(unicode.ToUpper(first))+strings.TrimSuffix(d.Remedy[size:], ".")+".")
 		}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"distsim/internal/advice"
 	"distsim/internal/checking/witness"
@@ -35,11 +36,25 @@ func (s *Sweep) Doubts() doubt.Verdict {
 			all[i] = sampled
 		}
 	}
-	v := doubt.Judge(all, s.Coverage.Accepted, s.proves)
+	v := doubt.Judge(all, s.Tallies.accepting(s.Coverage.Accepted), s.proves)
 	if v.Class() >= doubt.Mistake { // the hunt may have ended too early to say anything about coverage
 		v.Notes = v.Notes.Only(func(d doubt.Doubt) bool { return d.Name.Kind().Class == doubt.Scope })
 	}
 	return v
+}
+
+// IsWrong reports whether some runs have shown an error of the set-up, which further ones cannot undo.
+func (s *Session) IsWrong(c *run.Coverage) bool {
+	sofar := Sweep{Drawn: s.Drawn, Replay: true}
+	return len(c.Doubts) > 0 && doubt.Judge(c.Doubts, s.Known.accepting(c.Accepted), sofar.proves).Class() == doubt.Mistake
+}
+
+// accepting adds the doubt about a changed message to some accepted ones, if that is a known violation.
+func (k Known) accepting(names doubt.Accepted) doubt.Accepted {
+	if slices.ContainsFunc(k, func(t cause.Tally) bool { return strings.HasPrefix(t.Name, "frozen") }) {
+		return names.With(string(doubt.SharedMessage))
+	}
+	return names
 }
 
 // raised lists the doubts that the runs raise. One seed, and a system that is meant to fail, say nothing about coverage.

@@ -23,7 +23,7 @@ func (t *attempt) neverServedAgain() bool {
 		}
 	}
 	patience, healed := cmp.Or(t.model.Most, 3*time.Second), time.Duration(t.overtime.healed)
-	if healed >= served && now-healed > patience && !t.world.ClientsDone() && clientWaits(h, now) {
+	if healed >= served && now-healed > patience && t.result.Unfinished && clientWaits(h, now) {
 		return true
 	}
 	first := slices.IndexFunc(h, func(op history.Op) bool { return op.Outcome != history.OK && op.InvokedAt >= served })

@@ -65,7 +65,7 @@ func (c *Coverage) AllDoubts(bar Bar) doubt.List {
 	}
 	all.Add(c.Doubts.Only(func(d doubt.Doubt) bool { return d.Name.Kind().Basis == doubt.Absence && d.Runs >= c.Runs })...)
 	all.Add(c.Witnesses.Doubts()...)
-	if len(c.Faults) > 0 && sum(c.Faults, anyKind).Struck == 0 {
+	if len(c.Faults) > 0 && sum(c.Faults, anyKind).Struck == 0 && !all.Has(doubt.NoFaults) {
 		all.Add(doubt.New(doubt.NoFaults, advice.LetFaultsStrike.For(c.Audience), "the test lists faults, but none took effect"))
 	}
 	if n := c.NeverServedAgain; n > 0 && bar.outages*n >= c.Runs {

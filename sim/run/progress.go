@@ -6,6 +6,7 @@ import (
 
 	"distsim/checker"
 	"distsim/faults"
+	"distsim/internal/doubt"
 	"distsim/internal/semantics"
 	"distsim/sim"
 )
@@ -66,6 +67,7 @@ func (t *attempt) askCore() bool {
 	addProbe := func(*sim.World) sim.NodeID {
 		from = t.world.Now()
 		probe = t.probe(2 * longest)
+		t.world.Activity(probe) // begins to count
 		return probe
 	}
 	p := t.installed.RunCore(faults.Core{
@@ -85,6 +87,10 @@ func (t *attempt) askCore() bool {
 	}
 	t.result.Liveness = &Liveness{Core: p.Core, Stopped: p.Stopped, Bound: p.Bound, Why: promise.Why, Answered: p.Answered, After: p.After,
 		Stalled: p.Stalled, Lacking: p.Lacking, Lasso: p.Lasso, NoLasso: p.NoLasso}
+	if p.Answered && t.system.Own && !t.isGuest(probe) && t.world.Activity(probe).Messages == 0 {
+		t.result.doubts.Add(doubt.New(doubt.BadRecording, "let the probe of Config.Live call OK only after a reply that shows progress",
+			"the probe has recorded a success without receiving any message"))
+	}
 	if p.Stalled && p.Lasso == nil {
 		t.overtime.missed = &lateWork{property: faults.ProgressProperty, ends: "the operation completes", deadline: from + sim.Time(p.Bound),
 			resume: func(until sim.Time) bool { return t.awaitAnswer(probe, until) }}

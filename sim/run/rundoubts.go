@@ -7,7 +7,9 @@ import (
 	"distsim/internal/advice"
 	"distsim/internal/doubt"
 	"distsim/internal/guests"
+	"distsim/internal/planning/recovery"
 	"distsim/internal/trace/nodenames"
+	"distsim/sim"
 	"distsim/sim/role"
 )
 
@@ -27,8 +29,12 @@ func (t *attempt) raiseDoubts(r *Result) {
 		all.Add(t.unexercised(r)...)
 	}
 	for _, x := range r.Restless {
+		d := doubt.Doubt{Name: doubt.Note, Text: x.What, Detail: ": " + x.Example}
 		if t.setup.Rest.Open == nil {
-			all.Add(doubt.New(doubt.Note, "set Config.AtRest to check that all work ends", "%s", x.What).With(": %s", x.Example))
+			d.Remedy = "set Config.AtRest to check that all work ends"
+		}
+		if t.system.Own {
+			all.Add(d)
 		}
 	}
 	c.Doubts = all.InRun(t.plan.Seed)
@@ -80,6 +86,9 @@ func (t *attempt) unexercised(r *Result) (all doubt.List) {
 	if t.setup.Rest != nil && t.setup.Rest.Open != nil && len(r.Restless) > 0 {
 		all.Add(doubt.New(doubt.IdleProperty, "let all clients end", "%s was never checked, since the clients had not finished", RestProperty))
 	}
+	if t.faultsCameLate(r) {
+		all.Add(doubt.New(doubt.NoFaults, advice.LetFaultsStrike.For(t.settings.Audience), "no fault took effect before the last operation, so the checker has seen none"))
+	}
 	if t.system.World.Buggify > 0 && !state.AskedBuggify {
 		all.Add(doubt.New(doubt.UnusedChoice, "call env.Buggify in the code under test, or remove Config.Buggify", "no node has called env.Buggify during a fault phase"))
 	}
@@ -95,6 +104,17 @@ func (t *attempt) unexercised(r *Result) (all doubt.List) {
 		all.Add(doubt.New(doubt.IdleProperty, "check the guests' Views or State", "an invariant reads the field %q, but no guest has shown it", name))
 	}
 	return all
+}
+
+// faultsCameLate reports whether a test has faults and judges only its history, which has ended before any took effect.
+func (t *attempt) faultsCameLate(r *Result) bool {
+	judgesWorld := t.setup.Check != nil || t.system.Progress != nil || t.setup.Rest != nil && t.setup.Rest.Open != nil ||
+		slices.ContainsFunc(r.Properties, func(p Property) bool { return !slices.Contains(r.judged, p.Name) })
+	if len(r.Coverage.Faults) == 0 || len(r.Operations) == 0 || sum(r.Coverage.Faults, anyKind).During > 0 || judgesWorld {
+		return false
+	}
+	last := sim.Time(r.Operations[len(r.Operations)-1].InvokedAt)
+	return t.setup.Judge != nil && !slices.ContainsFunc(t.installed.Internals().Spans(), func(f recovery.Episode) bool { return f.From <= last })
 }
 
 // exercise says how to give an invariant something to check.

@@ -44,7 +44,7 @@ func skipping(t *testing.T, w *sim.World) {
 
 func TestSkippedRunsDoNotHold(t *testing.T) {
 	m := newModule(t)
-	m.passes(t, "skipping", "SIM_SEEDS=1-3", "in no seeds (the test skipped 3 other runs)")
+	m.fails(t, "skipping", "SIM_SEEDS=1-3", "INCONCLUSIVE (see above) after no seeds (the test skipped 3 other runs)")
 	m.passes(t, "skipping", "SIM_SEED=7", "in no seeds (the test skipped 1 other run)")
 }
 

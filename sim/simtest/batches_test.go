@@ -19,7 +19,7 @@ import (
 // printing is Standard with 230 seeds. It prints the seed of each run, and fails the one that $BAD names.
 func printing() Config {
 	cfg := Standard()
-	cfg.Seeds, cfg.Repeat = 230, -1
+	cfg.Seeds, cfg.Repeat, cfg.Accept = 230, -1, ofOneRead
 	cfg.Check = func(w *sim.World) error {
 		fmt.Println("ran", w.Seed())
 		if os.Getenv("BAD") == fmt.Sprint(w.Seed()) {
@@ -30,6 +30,9 @@ func printing() Config {
 	return cfg
 }
 
+// ofOneRead are the doubts about that world, which ends before any fault.
+var ofOneRead = []string{"no-faults", "no-checker"}
+
 func oneRead(w *sim.World) {
 	w.AddServer(durable)
 	w.AddClient(sim.Go(func(p *sim.Proc) { p.Invoke(p.NextOp(), "read").OK(0) }))
@@ -37,7 +40,7 @@ func oneRead(w *sim.World) {
 
 func init() {
 	properties["long"] = func(t *testing.T) { Check(t, printing(), oneRead) }
-	properties["long, own model"] = func(t *testing.T) { Check(t, Config{Seeds: 230}, oneRead) }
+	properties["long, own model"] = func(t *testing.T) { Check(t, Config{Seeds: 230, Accept: ofOneRead}, oneRead) }
 	properties["long, with input"] = func(t *testing.T) {
 		cfg := printing()
 		cfg.Seeds = 1020
@@ -53,7 +56,9 @@ func init() {
 		})
 	}
 	properties["long and costly"] = func(t *testing.T) {
-		h := newSearch(t, Standard(), oneRead)
+		cfg := Standard()
+		cfg.Accept = ofOneRead
+		h := newSearch(t, cfg, oneRead)
 		began := time.Now().Add(-time.Hour)
 		h.meter = func() (time.Time, time.Duration) {
 			spent := time.Duration(h.started.Load()) * hunt.DefaultCPUTime / 125

@@ -62,6 +62,7 @@ func TestBudgetEndsASweep(t *testing.T) {
 
 func TestLongSweepShowsProgress(t *testing.T) {
 	r := &runner{site: site{test: "TestX"}, order: order{from: 1}, last: 7}
+	r.started.Store(7)
 	r.hunt = hunt.Begin(hunt.Settings{Limits: hunt.Limits{Meter: ticking(10*time.Second, 0)}})
 	for i, want := range []string{"", "simtest: TestX: no violations in seeds 1-7 so far (20s)\n", ""} {
 		if r.hunt.Enough(); r.progress() != want {

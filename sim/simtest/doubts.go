@@ -17,10 +17,12 @@ import (
 // sweep completes the sums of the runner's runs.
 func (r *runner) sweep(sums *hunt.Sweep) *hunt.Sweep {
 	sweep := r.hunt.End(sums)
-	if r.seen.coverage.Runs > 0 && !r.order.isReplay() {
-		sweep.More = r.unusedChoices(&r.seen)
-	}
-	if r.seen.skipped > 0 && r.seen.coverage.Runs == 0 {
+	sweep.Coverage.Accepted = sweep.Coverage.Accepted.With(r.cfg.accepted...) // also without any run
+	switch {
+	case r.order.isReplay():
+	case r.seen.coverage.Runs > 0:
+		sweep.More = r.unusedChoices()
+	case r.seen.skipped > 0 && !r.deciding:
 		sweep.More.Add(doubt.New(doubt.SkippedRuns, "to skip the whole test, call t.Skip before simtest", "the test has skipped every run, so nothing was checked"))
 	}
 	return sweep
@@ -29,12 +31,7 @@ func (r *runner) sweep(sums *hunt.Sweep) *hunt.Sweep {
 // isReplay reports whether the environment asks for one seed, or for no faults.
 func (o order) isReplay() bool { return o.chosen && o.from == o.to || o.noFaults }
 
-// isWrong reports whether the runs so far have shown an error of the set-up, which further ones cannot undo.
-func (r *runner) isWrong() bool {
-	c := &r.seen.coverage
-	proven := func(d doubt.Doubt) bool { return d.Name.Kind().Basis == doubt.Seen && !r.hunt.Drawn }
-	return len(c.Doubts) > 0 && doubt.Judge(c.Doubts, c.Accepted, proven).Class() == doubt.Mistake
-}
+func (r *runner) isWrong() bool { return r.hunt.IsWrong(&r.seen.coverage) }
 
 // isHopeless reports whether nothing has succeeded in a test whose operations all give one error even without faults.
 func (r *runner) isHopeless() bool {

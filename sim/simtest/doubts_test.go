@@ -37,6 +37,9 @@ func (b *bricked) Step(env *sim.Env, from sim.NodeID, m sim.Message) {
 	}
 }
 
+// UsersRegister comes from the external test package, since distsim does not look for mistakes in its own nodes.
+var UsersRegister func() sim.Node
+
 // acceptingDoubts is storm with the doubts of a variable.
 func acceptingDoubts() Config {
 	cfg := storm
@@ -57,9 +60,11 @@ var doubtful = map[string]func(*Config) func(*testing.T, *sim.World){
 		cfg.Judge = nil
 		return serve(forgetful)
 	},
-	"shared-memory": func(*Config) func(*testing.T, *sim.World) {
+	"shared-memory": func(cfg *Config) func(*testing.T, *sim.World) {
+		cfg.Faults, cfg.Chaos = Standard().Without("duplicate").Faults, 0
+		cfg.Adapt = true
 		return func(t *testing.T, w *sim.World) {
-			same := &memory{}
+			same := UsersRegister()
 			serve(func() sim.Node { return same })(t, w)
 		}
 	},
@@ -72,6 +77,10 @@ var doubtful = map[string]func(*Config) func(*testing.T, *sim.World){
 	"no-faults": func(cfg *Config) func(*testing.T, *sim.World) {
 		cfg.Faults.Kinds = []faults.Kind{"sync_fail"}
 		return serve(forgetful)
+	},
+	"bad-recording": func(cfg *Config) func(*testing.T, *sim.World) {
+		cfg.Live = &Live{Servers: 1, Bound: time.Second, Probe: func(p *sim.Proc) { p.Invoke(p.NextOp(), ask{Access: spec.Write, Value: 9}).OK(answer{OK: true}) }}
+		return serve(durable)
 	},
 	"skipped-runs": func(*Config) func(*testing.T, *sim.World) {
 		return func(t *testing.T, _ *sim.World) { t.Skip("not today") }
@@ -97,8 +106,14 @@ func init() {
 			addReader(w, n/3*3)
 		})
 	}
+	late := bolt()
+	late.Chaos, late.Script[0].At = 10*time.Second, sim.Time(5*time.Second)
+	systems["late crash"] = system{cfg: late, build: func(t *testing.T, w *sim.World) {
+		serve(forgetful)(t, w)
+		w.AddClient(sim.Go(func(p *sim.Proc) { p.Sleep(6 * time.Second) }))
+	}}
 	systems["wrong only in the sample"] = system{cfg: calm(), build: func(t *testing.T, w *sim.World) {
-		serve(func() sim.Node { return &deaf{memory{value: byte(w.Seed() / 30)}} })(t, w)
+		serve(func() sim.Node { return &deaf{memory{value: 77 * byte(w.Seed()/30)}} })(t, w)
 	}}
 }
 
@@ -117,6 +132,10 @@ func TestAWorthlessTestFailsUnlessItAcceptsItsDoubt(t *testing.T) {
 			m.passes(t, system, "ACCEPT="+name, "accepted    "+name+": ")
 		})
 	}
+}
+
+func TestAFaultAfterTheLastOperationTestsNothing(t *testing.T) {
+	newModule(t).fails(t, "late crash", "", "no fault took effect before the last operation", "20 crashes")
 }
 
 func TestOneSeedGetsNoVerdictAboutCoverage(t *testing.T) {

@@ -94,12 +94,12 @@ func (r *runner) settingsOfOthers() string {
 }
 
 // unusedChoices are the doubts about the listed values and the actions that no run had.
-func (r *runner) unusedChoices(seen *sightings) doubt.List {
+func (r *runner) unusedChoices() doubt.List {
 	all := r.actions.alwaysSkipped()
 	if p, ok := r.cfg.System.(interface {
 		Unused(hunt.ParamSet) doubt.List
 	}); ok {
-		all.Add(p.Unused(seen.settings.params)...)
+		all.Add(p.Unused(r.seen.settings.params)...)
 	}
 	return all
 }

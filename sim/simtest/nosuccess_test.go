@@ -52,7 +52,7 @@ func TestCheckerNeedsASuccessfulOperation(t *testing.T) {
 
 func TestMissingViewIsReportedOnce(t *testing.T) {
 	output := newModule(t).passes(t, "without a view", "", "operations  10 (all ok)")
-	if n := strings.Count(output, "note        no server has a View method"); n != 1 {
+	if n := strings.Count(output, "no server has a View method"); n != 1 {
 		t.Errorf("got %d notes, want 1:\n%s", n, output)
 	}
 }

@@ -36,6 +36,6 @@ func TestMarksInAFolderNamedLikeAPattern(t *testing.T) {
 // A test is red if what it demands never happened, unless it had too few runs to tell.
 func TestDemands(t *testing.T) {
 	m := newModule(t)
-	m.fails(t, "demanding", "", "simtest: required coverage not reached: an injected crash fault during an operation (5 runs)")
+	m.fails(t, "demanding", "", "Reason: required coverage not reached: an injected crash fault during an operation (5 runs)")
 	m.passes(t, "demanding", "SIM_SEEDS=1-4", "required coverage not reached yet: an injected crash fault during an operation (4 runs; it becomes an error after 5)")
 }

@@ -106,7 +106,7 @@ func TestAtRest(t *testing.T) {
 	m := newModule(t)
 	m.fails(t, "restless, stated", "", "comes-to-rest", "n1 still has job1; n1 keeps sending simtest.handOff to n2")
 	m.passes(t, "resting, stated", "", "checked     comes-to-rest")
-	m.passes(t, "restless, with a busy client", "", "in 60 healed runs, comes-to-rest was not checked; seed 1: the clients had not finished")
+	m.fails(t, "restless, with a busy client", "", "comes-to-rest was never checked, since the clients had not finished", "INCONCLUSIVE")
 }
 
 func TestStandardNotesARepeatedMessage(t *testing.T) {

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/doubt"
 	"distsim/internal/planning/down"
 	"distsim/internal/testlevel"
 	"distsim/sim"
@@ -62,8 +63,8 @@ func TestRecoveringServersCountAsDown(t *testing.T) {
 				t.Fatalf("of %d servers, runs had so many without state: %v; want up to %d", x.servers, byMost, x.most)
 			}
 		}
-		if all := coverage.AllDoubts(run.Suspects); len(all) > 0 {
-			t.Errorf("%d servers: doubts %v, want none", x.servers, all)
+		if all := coverage.AllDoubts(run.Suspects); all.Has(doubt.NeverServedAgain) {
+			t.Errorf("%d servers: doubts %v, want none about outages", x.servers, all)
 		}
 	}
 }

@@ -112,9 +112,9 @@ func TestAPlanOutsideTheModuleIsAnInputOfTheTest(t *testing.T) {
 	plan, log := filepath.Join(dir, "p.yaml"), filepath.Join(dir, "log")
 	write(t, plan, planHead)
 	m.flags = []string{"-test.testlogfile=" + log}
-	m.passes(t, "talking", "SIM_PLAN="+plan)
-	text, _ := os.ReadFile(log)
 	root, _ := filepath.EvalSymlinks(m.root)
+	m.passes(t, "talking", "SIM_PLAN="+plan+" PWD="+filepath.Join(root, "store")) // as go test sets it
+	text, _ := os.ReadFile(log)
 	for line := range strings.Lines(string(text)) {
 		file := strings.TrimPrefix(strings.TrimSpace(line), "open ")
 		if strings.HasPrefix(file, root+string(filepath.Separator)) && filepath.Base(file) == "p.yaml" && exists(file) {

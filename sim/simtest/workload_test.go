@@ -22,7 +22,7 @@ func TestAPassNamesAWeakWorkload(t *testing.T) {
 		{calm(), 1, 2, usual, ""},
 		{calm(), 2, 2, usual, "the server n2"},
 		{calm(), 1, 1, usual, "races between clients"},
-		{calm(), 1, 2, []ask{write(1), write(2), write(3)}, "the checker could not have failed"},
+		{calm(), 1, 2, []ask{write(1), write(2), write(3)}, "properties that no run exercised: linearizable"},
 		{calm(), 1, 2, []ask{write(1), read, write(1), read}, "every operation was read() or write(1)"},
 		{standard, 1, 2, usual, "faults that the test turns off: duplicate\n"},
 	} {

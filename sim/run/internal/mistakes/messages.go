@@ -146,10 +146,10 @@ func (m *messages) findKeeper(p *parcel) {
 func (m *messages) prove(p *parcel, how string) {
 	const remedy = `messages are passed by reference, so send and keep copies, or tag a field that is harmless with sim:"shared"`
 	if p.pointed {
-		m.Doubts.Add(doubt.New(doubt.SharedMemory, remedy, "nodes share %v through a message (%s), and one changes it", p.field, p.place()))
+		m.Doubts.Add(doubt.New(doubt.SharedMessage, remedy, "nodes share %v through a message (%s), and one changes it", p.field, p.place()))
 		return
 	}
-	d := doubt.New(doubt.SharedMemory, remedy, "two nodes share a message: %v sent %v (%s), and %s", p.from, p.field, p.place(), how)
+	d := doubt.New(doubt.SharedMessage, remedy, "two nodes share a message: %v sent %v (%s), and %s", p.from, p.field, p.place(), how)
 	m.Doubts.Add(d)
 	m.Frozen = d.String()
 }

@@ -30,7 +30,6 @@ const (
 	Messages
 )
 
-
 // DepthOf is that of a seed's first run. The shares are prime, so that they meet every recipe.
 func DepthOf(seed uint64) Depth {
 	switch {
