@@ -2,6 +2,7 @@ package simtest
 
 import (
 	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 	"time"
@@ -10,6 +11,7 @@ import (
 
 	"distsim/checker/spec"
 	"distsim/faults"
+	"distsim/internal/self"
 	"distsim/sim"
 )
 
@@ -37,9 +39,6 @@ func (b *bricked) Step(env *sim.Env, from sim.NodeID, m sim.Message) {
 	}
 }
 
-// UsersRegister comes from the external test package, since distsim does not look for mistakes in its own nodes.
-var UsersRegister func() sim.Node
-
 // acceptingDoubts is storm with the doubts of a variable.
 func acceptingDoubts() Config {
 	cfg := storm
@@ -64,7 +63,7 @@ var doubtful = map[string]func(*Config) func(*testing.T, *sim.World){
 		cfg.Faults, cfg.Chaos = Standard().Without("duplicate").Faults, 0
 		cfg.Adapt = true
 		return func(t *testing.T, w *sim.World) {
-			same := UsersRegister()
+			same := &memory{}
 			serve(func() sim.Node { return same })(t, w)
 		}
 	},
@@ -121,6 +120,7 @@ func TestAWorthlessTestFailsUnlessItAcceptsItsDoubt(t *testing.T) {
 	for name := range doubtful {
 		t.Run(name, func(t *testing.T) {
 			m, system := newModule(t), "doubtful "+name
+			write(t, filepath.Join(m.dir, "go.mod"), "module "+self.Prefix+"sim/simtest\n") // only the nodes of the tested package are watched
 			advice := `If that is intended, add "` + name + `" to Config.Accept.`
 			ways := []string{"", "SIM_SEEDS=5", "PARALLEL=1", "RAPID_CHECKS=20 RAPID_SEED=1"}
 			if name == "skipped-runs" { // under rapid, its t is that of the whole test
