@@ -13,7 +13,7 @@
 // Each mutant has one of these outcomes:
 //
 //	killed    the test fails, hangs or exhausts its memory
-//	named     the summary has a warning or a "not tested" line that the unmutated test lacks; with -strict it survives
+//	named     the summary has a note or a "not tested" line that the unmutated test lacks; with -strict it survives
 //	survived  the test passes
 //	inactive  the mutant changes no step of the test, so it survives without a run
 //

@@ -20,13 +20,12 @@ func (o outcome) String() string { return strings.TrimSuffix(o.Kind+": "+o.Why, 
 
 var (
 	// A label of a summary is followed by its lines, and those after the first are indented by 12 more columns.
-	labelled = regexp.MustCompile(`^( +)(warning {5}|not tested {2})(\S.*)`)
-	warning  = regexp.MustCompile(`^ *simtest: \S+ warning: (.*)`)
+	labelled = regexp.MustCompile(`^( +)(note {8}|not tested {2})(\S.*)`)
 	number   = regexp.MustCompile(`\d[\d,.]*([mµn]?s|[hm][\d.hms]*)?`)
-	failure  = regexp.MustCompile(`(?m)(\S+( \(liveness\))? violated at |^panic: |^fatal error: |simtest: .*FAIL).*`)
+	failure  = regexp.MustCompile(`(?m)(\S+( \(liveness\))? violated at |^panic: |^fatal error: |simtest: .*(FAIL|INCONCLUSIVE|ERROR)).*`)
 )
 
-// remarks lists the warnings and the "not tested" lines of a test's output.
+// remarks lists the notes and the "not tested" lines of a test's output.
 func remarks(output string) (all []string) {
 	indent := ""
 	for _, line := range strings.Split(output, "\n") {
@@ -38,8 +37,6 @@ func remarks(output string) (all []string) {
 		if match := labelled.FindStringSubmatch(line); match != nil {
 			indent = match[1] + strings.Repeat(" ", len(match[2]))
 			all = append(all, match[3])
-		} else if match := warning.FindStringSubmatch(line); match != nil {
-			all = append(all, match[1])
 		}
 	}
 	return all

@@ -91,7 +91,7 @@ var Kinds = []Kind{
 	{NoFaults, Inconclusive, Absence, "the test lists faults, but none takes effect, or none before the last operation"},
 	{MissingCoverage, Inconclusive, Absence, "no run reaches an item of the required coverage"},
 	{UnusedChoice, Inconclusive, Absence, "a listed value or an action is never used, or `Buggify` is never asked"},
-	{SkippedRuns, Inconclusive, Certain, "the test skips every run"},
+	{SkippedRuns, Inconclusive, Absence, "the test skips every run"},
 	{Undecided, Inconclusive, Seen, "a checker cannot decide a history that points to a bug"},
 	{OtherCause, Inconclusive, Certain, "seeds fail with a known cause, although the plan of that cause passes"},
 	{NoBaseline, Inconclusive, Seen, "the test has a probe, but the checks of recovery lack a complete run without faults to compare with"},

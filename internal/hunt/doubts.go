@@ -19,7 +19,7 @@ import (
 
 // SampleSize is how many seeds the sample has. Runs of guests are longer, and cost far more.
 func (s *Sweep) SampleSize() uint64 {
-	if s.Guests {
+	if s.Coverage.Guests {
 		return 10
 	}
 	return 100
@@ -43,10 +43,11 @@ func (s *Sweep) Doubts() doubt.Verdict {
 	return v
 }
 
-// IsWrong reports whether some runs have shown an error of the set-up, which further ones cannot undo.
-func (s *Session) IsWrong(c *run.Coverage) bool {
+// Mistakes are the errors of the set-up that some runs have shown, and that further ones cannot undo.
+func (s *Session) Mistakes(c *run.Coverage) doubt.Verdict {
 	sofar := Sweep{Drawn: s.Drawn, Replay: true}
-	return len(c.Doubts) > 0 && doubt.Judge(c.Doubts, s.Known.accepting(c.Accepted), sofar.proves).Class() == doubt.Mistake
+	mistakes := c.Doubts.Only(func(d doubt.Doubt) bool { return d.Name.Kind().Class == doubt.Mistake })
+	return doubt.Judge(mistakes, s.Known.accepting(c.Accepted), sofar.proves)
 }
 
 // accepting adds the doubt about a changed message to some accepted ones, if that is a known violation.
@@ -95,20 +96,22 @@ func (s *Sweep) proves(d doubt.Doubt) bool {
 		return true
 	}
 	isPlain := d.Name == doubt.NoSuccess || d.Name == doubt.NoOperations || d.Name == doubt.MissingCoverage
-	return isPlain && !s.Replay && s.needsNoSample()
+	_, dispelled := s.Dispelled.Find(d)
+	return isPlain && !dispelled && !s.Replay && (s.needsNoSample() || s.Coverage.Matrix != nil) // whose seeds take minutes
 }
 
-// needsNoSample reports whether further seeds are impossible, or could add nothing. Those of a fault matrix take minutes.
-func (s *Sweep) needsNoSample() bool {
-	return s.Final || s.Calm || s.Expected || s.Coverage.Matrix != nil
-}
+// needsNoSample reports whether further seeds are impossible, or could add nothing.
+func (s *Sweep) needsNoSample() bool { return s.Final || s.Calm || s.Expected }
 
 // Open lists the doubts that the sample must decide.
 func (s *Sweep) Open() doubt.List {
 	if s.Replay || s.Interrupted || s.needsNoSample() || s.Verdict() < Doubted {
 		return nil
 	}
-	return s.Doubts().Notes.Only(func(d doubt.Doubt) bool { return d.Name.Kind().Class != doubt.Scope })
+	return s.Doubts().Notes.Only(func(d doubt.Doubt) bool {
+		cutShort := d.Name == doubt.NoFaults && s.Coverage.Matrix != nil // the summary names the cells that a limit has left
+		return d.Name.Kind().Class != doubt.Scope && !cutShort
+	})
 }
 
 // Confirms returns those of some open doubts that the runs of a sample have raised. It reports whether more seeds could

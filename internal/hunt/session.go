@@ -180,6 +180,6 @@ func (s *Session) Stopped() bool {
 func (s *Session) End(sums *Sweep) *Sweep {
 	sums.Failed, sums.Known, sums.Plans = s.failed, s.Known.Seen(), s.Tried
 	sums.Undecided, sums.Tallies = s.Undecided, s.Known
-	sums.Drawn, sums.Guests = s.Drawn, s.work > 0
+	sums.Drawn = s.Drawn
 	return sums
 }

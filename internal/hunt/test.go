@@ -111,6 +111,8 @@ type Options struct {
 
 	NoFaults bool // a test makes only its run without faults
 
+	Counts func(property string) bool // reports whether its violation decides the verdict; nil: all do
+
 	Notef func(format string, args ...any) // for a test; must be set
 
 	// Check, if set, is called before the costly preparation of a test. Its error ends the hunt.

@@ -32,14 +32,14 @@ type Sweep struct {
 	IdleShard   bool // the test has more shards than seeds, and this one has none
 
 	Checker bool // the test has one, so its clients must record operations
-	Guests  bool // its runs have some
 	Drawn   bool // rapid has chosen the runs
 	Replay  bool // the user has chosen one run
 	Calm    bool // the user has asked for runs without faults
 	Final   bool // no further seed can run, or none would differ
 
-	More   doubt.List // that only the driver knows of
-	Proven doubt.List // by the sample; see Confirms
+	More      doubt.List // that only the driver knows of
+	Proven    doubt.List // by the sample; see Confirms
+	Dispelled doubt.List // by the samples of stored reports
 }
 
 // A Reason is why a hunt has its verdict.

@@ -2,6 +2,7 @@ package engine
 
 import (
 	"context"
+	"slices"
 
 	"distsim/internal/doubt"
 	"distsim/internal/hunt"
@@ -17,19 +18,27 @@ func (s *Scenario) Accepting(names doubt.Accepted) *Scenario {
 // firstOfSample is how many seeds of the sample run before the others. They dispel most doubts.
 const firstOfSample = 2
 
-// decide runs the sample, if some doubt about a report needs it. Seeds of the sample that fail become failures of the report.
+// Accepted are the names that Accepting has added.
+func (s *Scenario) Accepted() doubt.Accepted { return s.accepted }
+
+// counts reports whether a failure decides the verdict.
+func (h *Hunt) counts(x Failure) bool { return h.Simctl.Counts == nil || h.Simctl.Counts(x.Property) }
+
+// decide runs the sample, if some doubt needs it. No failure of the report counts, and the first of the sample that does
+// becomes one of the report.
 func (h *Hunt) decide(ctx context.Context, rep *HuntReport) error {
 	sweep := rep.sweep()
+	sweep.Failed = false
 	open := sweep.Open()
-	if len(open) == 0 || ctx.Err() != nil {
+	if len(open) == 0 {
 		return nil
 	}
-	if h.Simctl.Notef != nil && sweep.Guests {
-		h.Simctl.Notef("running up to %d fixed seeds to decide a doubt: %s", sweep.SampleSize(), open[0].Text)
+	if sweep.Coverage.Guests {
+		h.notef("running up to %d fixed seeds to decide a doubt: %s", sweep.SampleSize(), open[0].Text)
 	}
 	sum := h.emptyReport()
 	for _, seeds := range [][2]uint64{{1, firstOfSample}, {firstOfSample + 1, sweep.SampleSize()}} {
-		sample := Hunt{Scenario: h.Scenario, Params: h.Params, From: seeds[0], To: seeds[1], Workers: h.Workers, Keep: h.Keep, Drawn: h.Drawn,
+		sample := Hunt{Scenario: h.Scenario, Params: h.Params, From: seeds[0], To: seeds[1], Workers: h.Workers, Keep: h.Simctl.Counts != nil, Drawn: h.Drawn,
 			BlackBox: h.BlackBox, Known: h.Known, Simctl: hunt.Options{Known: h.Simctl.Known}, deciding: true}
 		part, err := sample.sweep(ctx)
 		if err != nil || ctx.Err() != nil {
@@ -39,15 +48,23 @@ func (h *Hunt) decide(ctx context.Context, rep *HuntReport) error {
 		sum.addCounts(part)
 		more := false
 		rep.proven, more = sum.sweep().Confirms(open)
-		if len(part.Failures) > 0 {
-			rep.Failures = append(rep.Failures, part.Failures...)
+		if i := slices.IndexFunc(part.Failures, h.counts); i >= 0 {
+			h.notef("seed %d has failed; it ran beside the chosen seeds, to decide a doubt", part.Failures[i].Seed)
+			rep.Failures = append(rep.Failures, part.Failures[i])
 			rep.listCauses()
+			break
 		}
-		if !more || len(part.Failures) > 0 && !h.Keep {
+		if !more {
 			break
 		}
 	}
 	return nil
+}
+
+func (h *Hunt) notef(format string, args ...any) {
+	if h.Simctl.Notef != nil {
+		h.Simctl.Notef(format, args...)
+	}
 }
 
 // judgeDoubts sets the report's Doubts, and the line of a test on runs that prove nothing.
@@ -59,9 +76,10 @@ func (r *HuntReport) judgeDoubts() {
 	}
 }
 
-// restore takes over what the samples of some stored reports have proven, and the doubts that no coverage shows.
-func (r *HuntReport) restore(stored doubt.List) {
+// restore takes over what the sample of a stored report has decided, and the doubts that no coverage shows.
+func (r *HuntReport) restore(stored doubt.Verdict) {
 	r.final = true
-	r.proven.Add(stored...)
-	r.more.Add(stored.Only(func(d doubt.Doubt) bool { return d.Name == doubt.OtherCause })...)
+	r.proven.Add(stored.Standing...)
+	r.dispelled.Add(stored.Notes...)
+	r.more.Add(stored.Standing.Only(func(d doubt.Doubt) bool { return d.Name == doubt.OtherCause })...)
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"runtime/debug"
+	"slices"
 	"time"
 
 	"distsim/faults"
@@ -84,7 +85,7 @@ type outcome struct {
 // arguments are wrong, or that the process with the scenario cannot run its plans.
 func (h *Hunt) Run(ctx context.Context) (*HuntReport, error) {
 	rep, err := h.sweep(ctx)
-	if err == nil && len(rep.Failures) == 0 {
+	if err == nil && !slices.ContainsFunc(rep.Failures, h.counts) {
 		return rep, h.decide(ctx, rep)
 	}
 	if err != nil || !h.mayNeedNoFault(rep.Failures[0]) {

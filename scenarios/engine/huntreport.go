@@ -61,9 +61,8 @@ type HuntReport struct {
 
 	Shards hunt.ShardRuns `json:"shards,omitempty"` // if it has only some shards' seeds; its type is not part of the API
 
-	proven, more doubt.List // see hunt.Sweep
-	final        bool       // likewise
-	guests       bool       // likewise
+	proven, dispelled, more doubt.List // see hunt.Sweep
+	final                   bool       // likewise
 
 	known   hunt.Known
 	promise Promise
@@ -116,7 +115,6 @@ type Small struct {
 // enter adds the outcome of the next seed, except for its failure.
 func (r *HuntReport) enter(o outcome) {
 	r.Ran++
-	r.guests = r.guests || o.work > 0
 	r.Events += o.report.Events
 	r.VirtualNS += o.report.VirtualNS
 	for _, p := range o.report.Properties {
@@ -234,7 +232,8 @@ func (r *HuntReport) sweep() *hunt.Sweep {
 		Failed: len(r.Failures) > 0, Expected: r.Declared > 0, Missing: r.Missing > 0,
 		Undecided: r.undecideds(), Plans: r.Plans, Tallies: r.known,
 		Stuck: len(r.Stuck) > 0, Setback: r.Setback != nil, Interrupted: r.Interrupted,
-		Proven: r.proven, More: r.more, Final: r.final, Guests: r.guests, Replay: r.To != nil && *r.To == r.From,
+		Proven: r.proven, More: r.more, Final: r.final, Dispelled: r.dispelled,
+		Checker: r.Coverage.NeedsOperations, Replay: r.To != nil && *r.To == r.From && len(r.Shards) == 0,
 	}
 	s.IdleShard = len(r.Shards) == 1 && r.To != nil && r.From > *r.To
 	expects := r.promise == SometimesFails || slices.ContainsFunc(r.Shards, func(x hunt.ShardRun) bool { return x.Expects })

@@ -32,6 +32,9 @@ type Coverage struct {
 	Outcomes     *Outcomes `json:"outcomes,omitempty"`      // of the operations; nil: some were stored by a version that did not count them
 	NeedsSuccess bool      `json:"needs_success,omitempty"` // some operation must succeed; see Vacuous
 
+	NeedsOperations bool `json:"needs_operations,omitempty"` // a test has a checker of its history
+	Guests          bool `json:"guests,omitempty"`           // some run has had any
+
 	// NeverServedAgain counts the runs of handlers that pass, but end with an outage: after a generated fault no operation
 	// has succeeded, not even one that met no fault.
 	NeverServedAgain int `json:"never_served_again,omitempty"`
@@ -95,6 +98,7 @@ func (t *attempt) coverage(h []history.Op) *Coverage {
 	n := history.Count(h)
 	c := &Coverage{Runs: 1, Operations: len(h), Outcomes: &Outcomes{n.OK, n.Failed, n.Unknown}, Audience: t.settings.Audience}
 	c.NeedsSuccess = !t.accepts(doubt.NoSuccess) && (t.setup.Judge != nil || len(h) > 0)
+	c.NeedsOperations, c.Guests = t.system.Own && t.setup.Judge != nil, len(t.world.Internals().Guests()) > 0
 	c.ofGuests(t.world, h, t.result.Auditor, t.result.SetupClient)
 	c.Episodes = len(t.checks.Episodes)
 	if name := t.world.Internals().State().RecipeName; name != "" {
@@ -225,6 +229,7 @@ func (c *Coverage) Add(other *Coverage) {
 		return
 	}
 	c.Outcomes, c.NeedsSuccess = sumOutcomes(c, other), c.NeedsSuccess || other.NeedsSuccess
+	c.NeedsOperations, c.Guests = c.NeedsOperations || other.NeedsOperations, c.Guests || other.Guests
 	c.Audience = cmp.Or(c.Audience, other.Audience)
 	c.Runs += other.Runs
 	c.Attempts.Add(other.Attempts...)

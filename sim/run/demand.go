@@ -124,7 +124,7 @@ func (c *Coverage) unmet(which func(*Demanded) bool) []Demanded {
 // String says that no run has met the demand.
 func (d Demanded) String() string {
 	if d.Runs < d.Enough {
-		return fmt.Sprintf("required coverage not reached yet: %s (%s; it becomes an error after %d)", d.What, plural(d.Runs, "run"), d.Enough)
+		return fmt.Sprintf("required coverage not reached yet: %s (%s; it is judged after %d)", d.What, plural(d.Runs, "run"), d.Enough)
 	}
 	return fmt.Sprintf("required coverage not reached: %s (%s)", d.What, plural(d.Runs, "run"))
 }

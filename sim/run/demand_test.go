@@ -40,7 +40,7 @@ func TestDemandsTakeEnoughRuns(t *testing.T) {
 	}
 	if missing, open := all.Missing(), all.Open(); len(missing) != 1 || len(open) != 1 ||
 		missing[0].String() != `required coverage not reached: coverage probe "x" (100 runs)` ||
-		open[0].String() != `required coverage not reached yet: coverage probe "y" (100 runs; it becomes an error after 1000)` {
+		open[0].String() != `required coverage not reached yet: coverage probe "y" (100 runs; it is judged after 1000)` {
 		t.Errorf("missing %v, open %v", missing, open)
 	}
 }

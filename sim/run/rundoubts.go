@@ -110,11 +110,12 @@ func (t *attempt) unexercised(r *Result) (all doubt.List) {
 func (t *attempt) faultsCameLate(r *Result) bool {
 	judgesWorld := t.setup.Check != nil || t.system.Progress != nil || t.setup.Rest != nil && t.setup.Rest.Open != nil ||
 		slices.ContainsFunc(r.Properties, func(p Property) bool { return !slices.Contains(r.judged, p.Name) })
-	if len(r.Coverage.Faults) == 0 || len(r.Operations) == 0 || sum(r.Coverage.Faults, anyKind).During > 0 || judgesWorld {
+	if len(r.Coverage.Faults) == 0 || t.setup.Judge == nil || sum(r.Coverage.Faults, anyKind).During > 0 || judgesWorld {
 		return false
 	}
-	last := sim.Time(r.Operations[len(r.Operations)-1].InvokedAt)
-	return t.setup.Judge != nil && !slices.ContainsFunc(t.installed.Internals().Spans(), func(f recovery.Episode) bool { return f.From <= last })
+	return len(r.Operations) == 0 || !slices.ContainsFunc(t.installed.Internals().Spans(), func(f recovery.Episode) bool {
+		return f.From <= sim.Time(r.Operations[len(r.Operations)-1].InvokedAt)
+	})
 }
 
 // exercise says how to give an invariant something to check.

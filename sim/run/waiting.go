@@ -66,7 +66,7 @@ func (t *attempt) longestWait(healed sim.Time) (longest wait, ok bool) {
 	for _, c := range guesttrace.WaitingClients(t.world) {
 		x := wait{Waiting: c, since: healed}
 		for _, op := range t.world.PeekHistory() {
-			if op.ID.Client == c.Client.Ordinal() && (op.Outcome == history.OK || t.accepts(doubt.NoSuccess)) {
+			if op.ID.Client == c.Client.Ordinal() && (op.Outcome == history.OK || t.system.Accept.Has(doubt.NoSuccess)) {
 				x.since = max(x.since, sim.Time(op.ReturnedAt))
 			}
 		}

@@ -22,7 +22,7 @@ func (r *runner) sweep(sums *hunt.Sweep) *hunt.Sweep {
 	case r.order.isReplay():
 	case r.seen.coverage.Runs > 0:
 		sweep.More = r.unusedChoices()
-	case r.seen.skipped > 0 && !r.deciding:
+	case r.seen.skipped > 0:
 		sweep.More.Add(doubt.New(doubt.SkippedRuns, "to skip the whole test, call t.Skip before simtest", "the test has skipped every run, so nothing was checked"))
 	}
 	return sweep
@@ -31,7 +31,7 @@ func (r *runner) sweep(sums *hunt.Sweep) *hunt.Sweep {
 // isReplay reports whether the environment asks for one seed, or for no faults.
 func (o order) isReplay() bool { return o.chosen && o.from == o.to || o.noFaults }
 
-func (r *runner) isWrong() bool { return r.hunt.IsWrong(&r.seen.coverage) }
+func (r *runner) isWrong() bool { return r.hunt.Mistakes(&r.seen.coverage).Standing != nil }
 
 // isHopeless reports whether nothing has succeeded in a test whose operations all give one error even without faults.
 func (r *runner) isHopeless() bool {
@@ -51,6 +51,7 @@ func (r *runner) decide(t *testing.T, sweep *hunt.Sweep) {
 	}
 	s := &runner{cfg: r.cfg, build: r.build, root: r.root, site: r.site, order: r.order, meter: r.meter, deciding: true, actions: r.actions}
 	s.hunt = hunt.Begin(hunt.Settings{Known: r.hunt.Known, From: 1, To: math.MaxUint32, FailsUndecided: true})
+	s.watchesMessages = open.Has(doubt.SharedMessage)
 	stride := uint64(1)
 	if r.cfg.input != nil && r.cfg.input.act == nil { // each seed needs another input
 		stride = seedsPerInput + 1

@@ -111,6 +111,9 @@ func init() {
 		serve(forgetful)(t, w)
 		w.AddClient(sim.Go(func(p *sim.Proc) { p.Sleep(6 * time.Second) }))
 	}}
+	unjudged := calm()
+	unjudged.Judge = nil
+	systems["unjudged when fuzzed"] = system{cfg: unjudged, build: serve(durable), fuzz: true}
 	systems["wrong only in the sample"] = system{cfg: calm(), build: func(t *testing.T, w *sim.World) {
 		serve(func() sim.Node { return &deaf{memory{value: 77 * byte(w.Seed()/30)}} })(t, w)
 	}}
@@ -122,7 +125,7 @@ func TestAWorthlessTestFailsUnlessItAcceptsItsDoubt(t *testing.T) {
 			m, system := newModule(t), "doubtful "+name
 			write(t, filepath.Join(m.dir, "go.mod"), "module "+self.Prefix+"sim/simtest\n") // only the nodes of the tested package are watched
 			advice := `If that is intended, add "` + name + `" to Config.Accept.`
-			ways := []string{"", "SIM_SEEDS=5", "PARALLEL=1", "RAPID_CHECKS=20 RAPID_SEED=1"}
+			ways := []string{"", "SIM_SEEDS=10", "PARALLEL=1", "RAPID_CHECKS=20 RAPID_SEED=1"}
 			if name == "skipped-runs" { // under rapid, its t is that of the whole test
 				ways = ways[:3]
 			}
@@ -157,6 +160,10 @@ func TestFixedSeedsDispelADoubtOfFewRuns(t *testing.T) {
 
 func TestAViolationInTheSampleIsReported(t *testing.T) {
 	newModule(t).fails(t, "wrong only in the sample", "SIM_SHRINK=0", "--- FAIL: TestInChild/sample/seed-30", "(linearizable)", "FAIL (see above)")
+}
+
+func TestEachFuzzedInputReportsAnErrorOfTheSetUp(t *testing.T) {
+	newModule(t).fails(t, "unjudged when fuzzed", "", "--- FAIL: FuzzInChild/seed#0", "no checker reads them")
 }
 
 func TestAcceptNeedsTheNameOfADoubt(t *testing.T) {

@@ -5,12 +5,14 @@ import (
 	"hash/crc32"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 
 	"pgregory.net/rapid"
 
 	"distsim/faults"
+	"distsim/internal/doubt"
 	"distsim/internal/hunt"
 	"distsim/sim"
 )
@@ -101,6 +103,10 @@ func (f *finds) tryFuzzed(t *testing.T, plan faults.Plan) {
 			f.replace(f.site.fileFor(f.planOf(o)))
 			return f.save(o, note)
 		})
+		t.FailNow()
+	}
+	if v := f.hunt.Mistakes(&f.seen.coverage); v.Standing != nil {
+		errorf(t, "simtest: %s", strings.Join(v.Explain(1, doubt.InGo), "\n"))
 		t.FailNow()
 	}
 	if f.hunt.RepeatIsDue() {

@@ -37,5 +37,5 @@ func TestMarksInAFolderNamedLikeAPattern(t *testing.T) {
 func TestDemands(t *testing.T) {
 	m := newModule(t)
 	m.fails(t, "demanding", "", "Reason: required coverage not reached: an injected crash fault during an operation (5 runs)")
-	m.passes(t, "demanding", "SIM_SEEDS=1-4", "required coverage not reached yet: an injected crash fault during an operation (4 runs; it becomes an error after 5)")
+	m.passes(t, "demanding", "SIM_SEEDS=1-4", "required coverage not reached yet: an injected crash fault during an operation (4 runs; it is judged after 5)")
 }

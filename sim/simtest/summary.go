@@ -76,6 +76,7 @@ func (r *runner) sum(t *testing.T) {
 	sweep := r.sweep(r.seen.sweep(r.cfg.Judge))
 	sweep.Unseen = len(r.seen.declared) > 0 && len(r.seen.seen) == 0 && offered > 1 && !r.sample && !r.isWrong()
 	sweep.Replay = !o.noFaults && !r.hunt.Drawn && (o.chosen && offered == 1 || started < offered)
+	sweep.Replay = sweep.Replay || o.noFaults && r.cfg.input != nil // its few inputs may have no work
 	sweep.Calm, sweep.Final = o.noFaults, r.isHopeless()
 	if !t.Failed() {
 		r.decide(t, sweep)

@@ -285,7 +285,7 @@ func (a *app) huntHere(ctx context.Context, s *subject.Subject, h *scenarios.Hun
 // runHunt runs the saved plans and the seeds. end is to be told whether something is left to resume.
 func (a *app) runHunt(ctx context.Context, plans *failure.Finds, f *huntFlags) (rep *scenarios.HuntReport, end func(unfinished bool), err error) {
 	s, h, identity := plans.Subject, plans.Hunt, f.identity(a, plans.Subject)
-	h.Simctl = hunt.Options{CPU: f.cpu, Meter: a.env.Meter, NoFaults: f.noFaults, Notef: a.env.Notef, Shard: f.shard, OnlyMatrix: f.shard.IsValid() && f.cpu.Default}
+	h.Simctl = hunt.Options{CPU: f.cpu, Meter: a.env.Meter, NoFaults: f.noFaults, Counts: f.counts, Notef: a.env.Notef, Shard: f.shard, OnlyMatrix: f.shard.IsValid() && f.cpu.Default}
 	if f.resume {
 		h.Simctl.Check = func() error { return plans.CheckTimeLeft(identity) }
 	}

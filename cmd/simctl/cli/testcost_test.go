@@ -28,7 +28,7 @@ func TestAStoredTestWithoutOperationsFails(t *testing.T) {
 	for _, hasChecker := range []bool{true, false} {
 		rep := &scenarios.HuntReport{From: 1, Ran: 2, Test: &hunt.Totals{}}
 		rep.Coverage.Runs, rep.Coverage.NeedsSuccess = 2, hasChecker
-		rep.Internals().Restore(nil)
+		rep.Internals().Restore(rep.Doubts)
 		if got := rep.Internals().Sweep().WhyVacuous(); strings.HasPrefix(got, "no operation was recorded in 2 runs") != hasChecker {
 			t.Errorf("with a checker %v: got %q", hasChecker, got)
 		}

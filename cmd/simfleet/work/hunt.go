@@ -43,6 +43,7 @@ type Hunt struct {
 	Drawn    bool              `json:"drawn"`
 	BlackBox bool              `json:"black_box,omitempty"`
 	Budget   checker.Budget    `json:"budget"`
+	Accept   []string          `json:"accept,omitempty"`
 
 	Round    int           `json:"round"` // from 1
 	State    State         `json:"state"`
@@ -72,7 +73,8 @@ const (
 func NewHunt(h *scenarios.Hunt, build string) *Hunt {
 	guests, _ := guestbuild.Of(h) // the workers report an error
 	record := &Hunt{ID: strings.ToLower(rand.Text()[:10]), Build: build, Guests: guests, Begun: time.Now(), Scenario: h.Scenario.Name, Params: h.Params,
-		From: h.From, To: h.To, For: h.For, Keep: h.Keep, Declared: h.Declared, Drawn: h.Drawn, BlackBox: h.BlackBox, Budget: h.Scenario.Budget}
+		From: h.From, To: h.To, For: h.For, Keep: h.Keep, Declared: h.Declared, Drawn: h.Drawn, BlackBox: h.BlackBox, Budget: h.Scenario.Budget,
+		Accept: h.Scenario.Accepted()}
 	if h.Scenario.Test != nil {
 		record.baseline = h.Scenario.Test.Baseline()
 	}
@@ -133,7 +135,7 @@ func (h *Hunt) scenario(all []*scenarios.Scenario, open projects.Opener) (*scena
 
 func (h *Hunt) of(s scenarios.Scenario) *scenarios.Hunt {
 	s.Budget = h.Budget
-	return &scenarios.Hunt{Scenario: &s, Params: h.Params, From: h.From, To: h.To, Keep: h.Keep, Declared: h.Declared, Drawn: h.Drawn,
+	return &scenarios.Hunt{Scenario: s.Accepting(h.Accept), Params: h.Params, From: h.From, To: h.To, Keep: h.Keep, Declared: h.Declared, Drawn: h.Drawn,
 		BlackBox: h.BlackBox, For: h.For, Spent: h.Spent}
 }
 

@@ -27,11 +27,14 @@ func Merge(paths []string) (*scenarios.HuntReport, error) {
 			return nil, fmt.Errorf("%s: %w", path, err)
 		}
 		sum = cmp.Or(sum, rep)
-		sum.Internals().Restore(rep.Doubts.Standing)
+		sum.Internals().Restore(rep.Doubts)
 	}
 	slices.SortFunc(sum.Shards, func(a, b hunt.ShardRun) int { return cmp.Compare(a.Index, b.Index) })
 	bySeed := func(a, b scenarios.Failure) int { return cmp.Compare(a.Seed, b.Seed) }
 	slices.SortStableFunc(sum.Failures, bySeed)
+	sum.Failures = slices.CompactFunc(sum.Failures, func(a, b scenarios.Failure) bool { // each shard may have run the same sample
+		return a.Seed == b.Seed && a.Property == b.Property && a.Detail == b.Detail
+	})
 	slices.SortStableFunc(sum.Seen, bySeed)
 	sum.Measures = nil // percentiles do not add up
 	sum.Covered = cmp.Or(sum.Shards.Seeds(), "none")
