@@ -77,7 +77,8 @@ func NeedsCalm(d doubt.Doubt) bool { return d.Name == doubt.EarlyExit || d.Name 
 func (t *attempt) unexercised(r *Result) (all doubt.List) {
 	w, state := t.world, t.world.Internals().State()
 	machines := w.Internals().Guests()
-	if len(r.Operations) > 0 && len(r.Properties) == 0 && t.setup.Judge == nil && t.setup.Check == nil && len(machines) == 0 {
+	isChecked := len(r.Properties) > 0 || t.setup.Judge != nil || t.setup.Check != nil || t.monitor.watch.ClientAsserts || len(machines) > 0
+	if len(r.Operations) > 0 && !isChecked {
 		all.Add(doubt.New(doubt.NoChecker, "set Config.Judge, for example to simtest.Linearizable(…)", "clients record operations, but no checker reads them"))
 	}
 	if t.complete && t.system.NoDeadline && !t.withoutClients() && r.Unfinished {

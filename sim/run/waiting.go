@@ -19,8 +19,9 @@ const (
 	clientsFinish    = "clients-finish"
 )
 
+// judgesWaiting ignores Options.Accept, since these checks prolong a run, and a replay has no such options.
 func (t *attempt) judgesWaiting() bool {
-	return t.system.ClientsFinish && !t.accepts(doubt.UnfinishedClients)
+	return t.system.ClientsFinish && !t.system.Accept.Has(doubt.UnfinishedClients)
 }
 
 // A wait is a guest's client that has been held up since some instant of the recovery phase.

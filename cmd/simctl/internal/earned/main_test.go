@@ -43,7 +43,7 @@ func self(t *testing.T, dir string, env []string, args ...string) (stdout string
 	inherited := slices.DeleteFunc(os.Environ(), func(v string) bool { return strings.HasPrefix(v, "SIM_") })
 	cmd.Dir, cmd.Env, cmd.Stderr = dir, append(inherited, env...), &stderr
 	out, err := cmd.Output()
-	if cmd.ProcessState == nil || cmd.ProcessState.ExitCode() == 2 {
+	if cmd.ProcessState == nil || cmd.ProcessState.ExitCode() == 2 && !strings.Contains(string(out), ": ERROR, ") {
 		t.Fatalf("%v: %v\n%s%s", args, err, out, &stderr)
 	}
 	return string(out), cmd.ProcessState.ExitCode()

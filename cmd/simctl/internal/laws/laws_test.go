@@ -106,6 +106,11 @@ func TestSweepCorrectServicesPass(t *testing.T) {
 			from, to := sweep.Few(t, 2, s.seeds(200), s.sampled(4))
 			report := huntedToASuccess(t, s.open(t), from, to)
 			passes(t, report)
+			for _, name := range s.Inapplicable {
+				if !strings.Contains(strings.Join(report.Test.Summary, "\n"), name) {
+					t.Errorf("the summary lacks %s: %q", name, report.Test.Summary)
+				}
+			}
 		})
 	}
 }

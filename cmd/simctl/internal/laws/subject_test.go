@@ -21,7 +21,8 @@ type subject struct {
 	Intolerant []string // the names of the settings that its correct mode need not survive
 	Costly     bool     // a release check runs a fifth of the seeds, and the gate half
 
-	Secrets []string // what its programs print or send, and no trace may contain
+	Inapplicable []string // the faults and settings that it lists in vain, which its summary must name
+	Secrets      []string // what its programs print or send, and no trace may contain
 
 	name     string
 	audience advice.Audience

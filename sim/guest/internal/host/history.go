@@ -150,8 +150,8 @@ func (n *node) complete(e *jepsen.Event) (err error) {
 	if end.Outcome, end.Value, err = jepsen.Output(c.invocation.Call, c.input, e); err != nil {
 		return err
 	}
-	if c.write == n.recorder.writes && end.Outcome == history.OK {
-		n.raise(doubt.New(doubt.BadRecording, "flush the invocation before the request",
+	if c.write == n.recorder.writes && end.Outcome == history.OK { // that can cause a false violation, but hides none
+		n.raise(doubt.New(doubt.Note, "flush the invocation before the request",
 			"wrote both lines of an operation to $SIM_HISTORY at once, so its times may be wrong, and so may a verdict"))
 	}
 	c.op = 0

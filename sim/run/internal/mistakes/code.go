@@ -43,6 +43,7 @@ func (w *Watch) readCode(node any, build func() sim.Node, server bool) (goroutin
 	}
 	report := known.(*source.Report)
 	w.goroutines = w.goroutines || report.Goroutines
+	w.ClientAsserts = w.ClientAsserts || report.Asserts && !server
 	w.locks = w.locks || report.Locks
 	w.Doubts.Add(report.Doubts...)
 	return report.Goroutines

@@ -1,6 +1,7 @@
 package mistakes_test
 
 import (
+	"fmt"
 	"regexp"
 	"strings"
 	"sync"
@@ -191,5 +192,29 @@ func TestParallelRunsMayShareALockedRecorder(t *testing.T) {
 			})
 		}
 		wg.Wait()
+	}
+}
+
+func TestAClientThatAssertsNeedsNoChecker(t *testing.T) {
+	for name, c := range map[string]struct {
+		client func(*sim.Proc)
+		want   string
+	}{
+		"only records": {func(p *sim.Proc) {
+			p.Invoke(p.NextOp(), "read").Unknown(fmt.Errorf("no reply").Error())
+		}, "no checker reads them"},
+		"asserts": {func(p *sim.Proc) {
+			p.Invoke(p.NextOp(), "read").OK(1)
+			if p.ID() != sim.Client(1) {
+				t.Error("another client")
+			}
+		}, ""},
+	} {
+		system := run.System{Own: true, Chaos: time.Second, Build: func(s *run.Setup) { s.World.AddClient(sim.Go(c.client)) }}
+		r, err := system.Run(faults.Plan{Version: faults.Version, Seed: 1}, run.Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		matches(t, name, doubtsOf(r), c.want)
 	}
 }

@@ -43,9 +43,12 @@ func DepthOf(seed uint64) Depth {
 
 // Found is what a Watch has seen.
 type Found struct {
-	Doubts  doubt.List
-	Frozen  string // the proof that a message was changed; "" if there is none
-	Servers []any  // the nodes of their first boots
+	Doubts doubt.List
+	Frozen string // the proof that a message was changed; "" if there is none
+
+	ClientAsserts bool // the code of some client checks its own results
+
+	Servers []any // the nodes of their first boots
 }
 
 // A Watch looks at one run.

@@ -22,6 +22,7 @@ type Root struct {
 type Report struct {
 	Doubts     doubt.List // at most one of a kind, with its place
 	Goroutines bool       // it may start some
+	Asserts    bool       // it may fail its test, or report a violation
 	Locks      bool       // it takes a lock outside its fields, or uses atomics, so other goroutines may be changing its memory
 }
 
@@ -164,6 +165,8 @@ func (s *scan) walk(f *file, code ast.Node) {
 		switch n := n.(type) {
 		case *ast.GoStmt:
 			s.found(goroutine, f, n, "starts a goroutine")
+		case *ast.CallExpr:
+			s.Asserts = s.Asserts || isAssertion(f, n)
 		case *ast.FuncDecl: // its name is no use of a function
 			if n.Recv != nil {
 				s.walk(f, n.Recv)
@@ -184,6 +187,19 @@ func (s *scan) walk(f *file, code ast.Node) {
 		}
 		return true
 	})
+}
+
+// isAssertion recognizes World.Report, the methods of testing.T that fail, and the functions of testify.
+func isAssertion(f *file, call *ast.CallExpr) bool {
+	e, ok := call.Fun.(*ast.SelectorExpr)
+	if !ok {
+		return false
+	}
+	if x, ok := e.X.(*ast.Ident); ok && x.Obj == nil && f.imports[x.Name] != "" {
+		return strings.Contains(f.imports[x.Name], "/testify/")
+	}
+	name := e.Sel.Name
+	return slices.Contains([]string{"Report", "Errorf", "Fatal", "Fatalf", "Fail", "FailNow"}, name) || name == "Error" && len(call.Args) > 0
 }
 
 func (s *scan) selects(f *file, e *ast.SelectorExpr) {
