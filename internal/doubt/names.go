@@ -88,7 +88,7 @@ var Kinds = []Kind{
 	{FailingOperations, Inconclusive, Share, "most operations of guests end in one error, or in half of the runs none succeeds while the faults last"},
 	{NeverServedAgain, Inconclusive, Share, "in a fifth of the runs, no operation succeeds any more after some fault"},
 	{UnfinishedClients, Inconclusive, Absence, "the clients never finish their work"},
-	{NoFaults, Inconclusive, Absence, "the test lists faults, but none takes effect, or none before the last operation"},
+	{NoFaults, Inconclusive, Absence, "the test lists faults, but none takes effect, or none before the last operation that gets an answer"},
 	{MissingCoverage, Inconclusive, Absence, "no run reaches an item of the required coverage"},
 	{UnusedChoice, Inconclusive, Absence, "a listed value or an action is never used, or `Buggify` is never asked"},
 	{SkippedRuns, Inconclusive, Absence, "the test skips every run"},

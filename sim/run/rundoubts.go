@@ -10,6 +10,7 @@ import (
 	"distsim/internal/planning/recovery"
 	"distsim/internal/trace/nodenames"
 	"distsim/sim"
+	"distsim/sim/history"
 	"distsim/sim/role"
 )
 
@@ -88,7 +89,7 @@ func (t *attempt) unexercised(r *Result) (all doubt.List) {
 		all.Add(doubt.New(doubt.IdleProperty, "let all clients end", "%s was never checked, since the clients had not finished", RestProperty))
 	}
 	if t.faultsCameLate(r) {
-		all.Add(doubt.New(doubt.NoFaults, advice.LetFaultsStrike.For(t.settings.Audience), "no fault took effect before the last operation, so the checker has seen none"))
+		all.Add(doubt.New(doubt.NoFaults, advice.LetFaultsStrike.For(t.settings.Audience), "no fault took effect before the last operation that got an answer, so the checker has seen none"))
 	}
 	if t.system.World.Buggify > 0 && !state.AskedBuggify {
 		all.Add(doubt.New(doubt.UnusedChoice, "call env.Buggify in the code under test, or remove Config.Buggify", "no node has called env.Buggify during a fault phase"))
@@ -107,16 +108,24 @@ func (t *attempt) unexercised(r *Result) (all doubt.List) {
 	return all
 }
 
-// faultsCameLate reports whether a test has faults and judges only its history, which has ended before any took effect.
+// faultsCameLate reports whether a test has faults and judges only its history, in which no answered operation follows or outlasts any.
 func (t *attempt) faultsCameLate(r *Result) bool {
 	judgesWorld := t.setup.Check != nil || t.system.Progress != nil || t.setup.Rest != nil && t.setup.Rest.Open != nil ||
 		slices.ContainsFunc(r.Properties, func(p Property) bool { return !slices.Contains(r.judged, p.Name) })
-	if len(r.Coverage.Faults) == 0 || t.setup.Judge == nil || sum(r.Coverage.Faults, anyKind).During > 0 || judgesWorld {
+	if len(r.Coverage.Faults) == 0 || t.setup.Judge == nil || judgesWorld || t.accepts(doubt.NeverServedAgain) {
 		return false
 	}
-	return len(r.Operations) == 0 || !slices.ContainsFunc(t.installed.Internals().Spans(), func(f recovery.Episode) bool {
-		return f.From <= sim.Time(r.Operations[len(r.Operations)-1].InvokedAt)
-	})
+	invoked, returned := sim.Time(-1), sim.Time(-1) // the latest, of the operations that got an answer
+	for i := range r.Operations {
+		if op := &r.Operations[i]; op.Outcome != history.Unknown {
+			invoked, returned = max(invoked, sim.Time(op.InvokedAt)), max(returned, sim.Time(op.ReturnedAt))
+		}
+	}
+	spans := t.installed.Internals().Spans()
+	if len(spans) == 0 {
+		return sum(r.Coverage.Faults, anyKind).During == 0
+	}
+	return !slices.ContainsFunc(spans, func(f recovery.Episode) bool { return f.From <= invoked || f.To <= returned })
 }
 
 // exercise says how to give an invariant something to check.

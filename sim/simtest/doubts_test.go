@@ -3,6 +3,7 @@ package simtest
 import (
 	"os"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"testing"
 	"time"
@@ -11,6 +12,7 @@ import (
 
 	"distsim/checker/spec"
 	"distsim/faults"
+	"distsim/internal/doubt"
 	"distsim/internal/self"
 	"distsim/sim"
 )
@@ -111,6 +113,15 @@ func init() {
 		serve(forgetful)(t, w)
 		w.AddClient(sim.Go(func(p *sim.Proc) { p.Sleep(6 * time.Second) }))
 	}}
+	early := bolt()
+	early.Chaos, early.Script[0].At, early.Script[0].For = 10*time.Second, sim.Time(time.Second), time.Second
+	systems["clients that give up"] = system{cfg: early, build: func(t *testing.T, w *sim.World) {
+		serve(forgetful)(t, w)
+		w.AddClient(sim.Go(func(p *sim.Proc) {
+			p.Sleep(1100 * time.Millisecond)
+			p.Invoke(p.NextOp(), ask{Access: spec.Read}).Unknown("timeout")
+		}))
+	}}
 	unjudged := calm()
 	unjudged.Judge = nil
 	systems["unjudged when fuzzed"] = system{cfg: unjudged, build: serve(durable), fuzz: true}
@@ -137,8 +148,31 @@ func TestAWorthlessTestFailsUnlessItAcceptsItsDoubt(t *testing.T) {
 	}
 }
 
-func TestAFaultAfterTheLastOperationTestsNothing(t *testing.T) {
-	newModule(t).fails(t, "late crash", "", "no fault took effect before the last operation", "20 crashes")
+func TestAFaultAfterTheLastAnswerTestsNothing(t *testing.T) {
+	for _, system := range []string{"late crash", "clients that give up"} {
+		newModule(t).fails(t, system, "", "no fault took effect before the last operation that got an answer", "20 crashes")
+	}
+}
+
+func TestAFaultPhaseNeedsAUnit(t *testing.T) {
+	cfg := Standard()
+	for chaos, isWrong := range map[time.Duration]bool{500: true, 500 * time.Millisecond: false} {
+		if cfg.Chaos = chaos; cfg.ignored().Has(doubt.UnusedSetting) != isWrong {
+			t.Errorf("Chaos %v: got the doubts %v", chaos, cfg.ignored())
+		}
+	}
+}
+
+func TestADiscardedOptionIsAnError(t *testing.T) {
+	m := newModule(t)
+	write(t, filepath.Join(m.dir, "a_test.go"), "package a\nfunc kept() {\n\tcfg = cfg.WithClockSkew(1, 1)\n}\nfunc lost() {\n\tcfg.WithClockSkew(1, 1)\n}\n")
+	t.Chdir(m.dir)
+	if got := discardedOptions(runtime.Frame{File: "/src/a_test.go", Line: 3}); len(got) != 0 {
+		t.Errorf("an assigned result: got %v", got)
+	}
+	if got := discardedOptions(runtime.Frame{File: "/src/a_test.go", Line: 6}); len(got) != 1 || !strings.Contains(got[0].Text, "a_test.go:6") {
+		t.Errorf("a discarded result: got %v, want a doubt about line 6", got)
+	}
 }
 
 func TestOneSeedGetsNoVerdictAboutCoverage(t *testing.T) {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"reflect"
 	"slices"
+	"time"
 
 	"distsim/checker"
 	"distsim/faults"
@@ -43,6 +44,7 @@ func (c Config) ignored() (all doubt.List) {
 		return all
 	}
 	m := c.Faults
+	add(c.Chaos > 0 && c.Chaos < time.Millisecond && len(m.Kinds) > 0, "Chaos", fmt.Sprintf("%v is too short for faults", c.Chaos), "give Config.Chaos a unit, as in 500*time.Millisecond")
 	add(hasModel && len(m.Kinds) == 0 && !m.Scenes, "Faults", "its Kinds are empty", "list the faults to inject in Config.Faults.Kinds")
 	losesPauses := c.KeepClientPauses && c.VarySeeds && len(m.ClientKinds) > 1 && m.Allows("pause") && !slices.Contains(m.ClientKinds, "pause")
 	add(losesPauses, "KeepClientPauses", `Faults.ClientKinds has more than "crash"`, `add "pause" to Config.Faults.ClientKinds`)

@@ -51,6 +51,8 @@ func situationConfig(length time.Duration) simtest.Config {
 		Net:   sim.NetConfig{Latency: sim.Uniform(time.Millisecond, 3*time.Millisecond)},
 		Chaos: length,
 		Quiet: time.Millisecond,
+
+		Accept: []string{"no-checker"}, // the test of a situation checks the results itself
 	}
 }
 
