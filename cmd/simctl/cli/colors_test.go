@@ -40,13 +40,13 @@ func (c colors) has(bug string) bool { return strings.Contains(c.bugs, bug) }
 func (c colors) config() simtest.Config {
 	cfg := simtest.Standard()
 	cfg.Seeds = 50 // with fewer, none is repeated
-	cfg.AllowNoSuccess = true
+	cfg.AllowNoSuccess, cfg.Accept = true, []string{"no-checker"} // its bugs are panics
 	cfg.Faults.Kinds = []faults.Kind{"partition", "loss"}
 	if c.has("no-rounds") {
 		cfg.Faults.RoundMode = faults.RoundsOff
 	}
 	if c.has("guest") {
-		return simtest.Config{Seeds: cfg.Seeds, AllowNoSuccess: true}
+		return simtest.Config{Seeds: cfg.Seeds, AllowNoSuccess: true, Accept: cfg.Accept}
 	}
 	return cfg
 }

@@ -70,7 +70,8 @@ func TestASecretChangesNoVerdict(t *testing.T) {
 	in.write("app.sh", `for call in append:test append:123 get:test123; do for type in invoke ok; do
 echo "{\"process\": 1, \"type\": \"$type\", \"f\": \"${call%:*}\", \"key\": \"a\", \"value\": \"${call#*:}\"}" >>$SIM_HISTORY
 done; done`)
-	in.with("TOKEN=test123").says(0, "test --no-faults", "recorded the secret TOKEN")
+	in.with("TOKEN=test123").says(2, "test --no-faults", "recorded the secret TOKEN")
+	in.with("TOKEN=test123").says(0, "test --no-faults --accept bad-recording", "PASS")
 }
 
 func TestAnEarlierSavedPlanShowsNoSecret(t *testing.T) {

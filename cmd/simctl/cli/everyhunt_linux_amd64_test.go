@@ -211,7 +211,7 @@ while [ "$1" != -run ]; do shift || exit; done
 ` + asSimctl + `= exec "$BUILT_TEST" -test.run "$2"
 `
 
-const colorsProject = `x-sim: {faults: [pause]}
+const colorsProject = `x-sim: {faults: [pause], accept: [no-faults, failing-operations]}
 services:
   server: {command: sleep 100000}
   client: {command: ./colors.sh, x-sim: {role: client}}

@@ -50,7 +50,7 @@ func TestSystemOfAGoTest(t *testing.T) {
 	if err := os.WriteFile(known, []byte("version: 1\ncause: linearizable: stale read\nreason: later\nplan: "+plans[0]), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	hunt = inModule(t, "sim").run("hunt", "--test", "./run/remote/endtoend.TestRegister", "--seeds", "1-20", "--out", out, "--known", known)
+	hunt = inModule(t, "sim").run("hunt", "--test", "./run/remote/endtoend.TestRegister", "--seeds", "1-20", "--out", out, "--known", known, "--accept", "no-faults")
 	if hunt.code != 0 || !strings.Contains(hunt.stdout, "still fails this way") || strings.Count(hunt.stderr, "building and starting") != 1 {
 		t.Errorf("hunt --known: exit %d, want 0 and one start of the test\n%s%s", hunt.code, hunt.stdout, hunt.stderr)
 	}

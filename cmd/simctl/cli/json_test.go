@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"distsim/internal/checking/witness"
+	"distsim/internal/doubt"
 	"distsim/sim/run/account"
 )
 
@@ -87,6 +88,7 @@ type coverageDocument struct {
 	} `json:"faults"`
 	Operations   *int            `json:"operations"`
 	Overlapped   *int            `json:"overlapped"`
+	Accepted     []string        `json:"accepted"`
 	NeedsSuccess bool            `json:"needs_success"`
 	NeverServed  int             `json:"never_served_again"`
 	Witnesses    *witness.Record `json:"witnesses"`
@@ -159,6 +161,7 @@ type edgeDocument struct {
 
 type huntDocument struct {
 	BlackBox    bool            `json:"black_box"`
+	Doubts      doubt.Verdict   `json:"doubts"`
 	Scenario    string          `json:"scenario"`
 	From        *uint64         `json:"from"`
 	To          *uint64         `json:"to"`

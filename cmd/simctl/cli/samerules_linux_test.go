@@ -113,7 +113,7 @@ func (i *invocation) byGoTest() sharedResult {
 	cmd.Env = slices.Concat(os.Environ(), i.env, []string{asSimctl + "=", projectEnv + "=" + i.dir, "SIM_SEEDS=" + sharedSeeds, "SIM_KEEP_GOING=1", "SIM_SHRINK=0"})
 	text, err := cmd.CombinedOutput()
 	i.t.Logf("%s", text)
-	out := sharedResult{passes: err == nil, vacuous: strings.Contains(string(text), "simtest: no operation succeeded")}
+	out := sharedResult{passes: err == nil, vacuous: strings.Contains(string(text), "Reason: no operation succeeded")}
 	for _, m := range regexp.MustCompile(`(?m)^ +(\d+) .*operations?\) +(.+)$`).FindAllStringSubmatch(string(text), -1) {
 		out.causes = append(out.causes, m[2]+" "+m[1])
 	}

@@ -20,5 +20,6 @@ func TestInitLeadsToATest(t *testing.T) {
 	in.write("compose.sim.yaml", strings.Replace(draft, "sh writer.sh", "./absent", 1))
 	in.prints("test", 2, "compose.sim.yaml:11: services.probe.command: ")
 	in.write("compose.sim.yaml", draft)
-	in.prints("test --seeds 1", 0, "PASS")
+	in.prints("test --seeds 1", 2, "nothing checks them")
+	in.prints("test --seeds 1 --accept no-checker", 0, "PASS")
 }

@@ -98,6 +98,7 @@ func declareElections(v engine.Values) engine.Declaration {
 	bound := 300*(v.Duration("timeout")+v.Duration("spread")) + time.Second
 	d := engine.Declaration{Live: &engine.Liveness{Core: faults.AnyOf(v.Int("nodes")), Bound: bound, Probe: kit.KVProbe,
 		Why: "300 elections that each succeed with probability 0.075 or more, plus a second for the client; false alarm below 1e-9"}}
+	d.Accept = []string{"checker-cannot-fail"} // it is about progress, and its only operation is the probe
 	short := v.Choice("wait") == "short"
 	if short {
 		d.Live.Bound = 5*(v.Duration("timeout")+v.Duration("spread")) + time.Second

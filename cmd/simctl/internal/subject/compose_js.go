@@ -26,3 +26,6 @@ func (*Subject) ReadSavedPlan(string) (*Plan, error) { return nil, errors.ErrUns
 
 // ExportImages needs a Compose project.
 func (*Subject) ExportImages(io.Writer) error { return errors.ErrUnsupported }
+
+// PlanFolder is never called in a browser.
+func (*Subject) PlanFolder() (string, error) { return "", errors.ErrUnsupported }

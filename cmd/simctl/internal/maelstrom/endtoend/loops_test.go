@@ -44,8 +44,8 @@ func TestAGoroutineThatPollsIsNamed(t *testing.T) {
 	bad("poll").fails(t, false, "violates hang", "busy loop that never waits at ", "main.poll")
 	aside := bad("poll aside")
 	aside.flags = "--time-limit 2 --rate 2"
-	if out := aside.passes(t, 1, 1); !strings.Contains(out, "busy loop that never waits at ") {
-		t.Errorf("the report does not name the loop:\n%s", out)
+	if out, status := simctl(t, aside.command(t, "--seed", "1")...); status != 1 || !strings.Contains(out, "n0 has a busy loop at bad/main.go:") {
+		t.Errorf("exit status %d, want 1 and the place of the loop:\n%s", status, out)
 	}
 }
 
