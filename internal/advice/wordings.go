@@ -13,6 +13,7 @@ const (
 	EndClients
 	SetDate
 	FewerFaults
+	CheckLiveness
 	AddProbe
 	LetFaultsStrike
 	FailOnSilence
@@ -92,6 +93,11 @@ var wordings = [...]struct{ goTest, compose, historyFile string }{
 	FewerFaults: {
 		goTest:  "use fewer faults or a longer fault phase",
 		compose: "list fewer kinds in x-sim.faults",
+	},
+	CheckLiveness: {
+		goTest: "add a liveness check (Config.Live) to see whether the system is stuck, or let the clients try for longer; " +
+			"if servers recover their state from their peers, call Recovering in their View, so that crashes spare a majority",
+		compose: "add a service with x-sim.role: probe to see whether the system is stuck, or let the clients try for longer",
 	},
 	AddProbe: {
 		goTest:  "set Config.Probe",

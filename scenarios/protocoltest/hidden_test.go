@@ -143,7 +143,8 @@ func (p *waverer) Step(env *sim.Env, from sim.NodeID, m sim.Message) {
 
 func TestCrashMayLoseARefusal(t *testing.T) {
 	cfg := myBank.Config()
-	cfg.AtRest = nil // it knows no waverer
+	cfg.AtRest = nil                       // it knows no waverer
+	cfg.Accept = []string{"shared-memory"} // see waverer.refused
 	first := sim.Identity{Subject: sim.OfMessage, Node: sim.Server(1), Peer: sim.Server(2), Name: "protocoltest_test.prepare", K: 1}
 	cfg.Seeds, cfg.Script = 10, []faults.Entry{{Fault: faults.Crash{Target: faults.On(sim.Server(2))}, After: first, For: time.Microsecond}}
 	simtest.Run(t, cfg, func(_ *testing.T, w *sim.World) {

@@ -69,9 +69,7 @@ func (c *Coverage) AllDoubts(bar Bar) doubt.List {
 		all.Add(doubt.New(doubt.NoFaults, advice.LetFaultsStrike.For(c.Audience), "the test lists faults, but none took effect"))
 	}
 	if n := c.NeverServedAgain; n > 0 && bar.outages*n >= c.Runs {
-		const remedy = "add a liveness check (Config.Live) to see whether the system is stuck, or let the clients try for longer; " +
-			"if servers recover their state from their peers, call Recovering in their View, so that crashes spare a majority"
-		d := doubt.New(doubt.NeverServedAgain, remedy, "the service often never served again after a fault, so those runs tested little")
+		d := doubt.New(doubt.NeverServedAgain, advice.CheckLiveness.For(c.Audience), "the service often never served again after a fault, so those runs tested little")
 		all.Add(d.With(" (%s of %s)", phrase.Thousands(n), counted(c.Runs, "run", "runs")))
 	}
 	if n := c.Starved; c.NeedsSuccess && n > 0 && bar.starved*n >= c.Runs {

@@ -8,7 +8,7 @@ import (
 	"distsim/sim/run"
 )
 
-// A hunt that never had what the scenario demands fails, unless it was too short to tell.
+// A hunt that never had what the scenario demands is inconclusive, unless it was too short to tell.
 func TestHuntsAreDemanding(t *testing.T) {
 	s := livelockRandomized()
 	declare := s.Declare
@@ -17,7 +17,7 @@ func TestHuntsAreDemanding(t *testing.T) {
 		d.Demand = []run.Demand{{Strikes: "crash", Runs: 3}}
 		return d
 	}
-	for to, want := range map[uint64]int{2: 0, 3: 1} {
+	for to, want := range map[uint64]int{2: 0, 3: 3} {
 		r, err := (&engine.Hunt{Scenario: s, From: 1, To: to}).Run(context.Background())
 		if err != nil {
 			t.Fatal(err)
