@@ -3,10 +3,12 @@ package run
 import (
 	"errors"
 	"slices"
+	"sort"
 
 	"distsim/checker"
 	"distsim/internal/checking/witness"
 	"distsim/internal/guests"
+	"distsim/sim"
 	"distsim/sim/history"
 )
 
@@ -28,7 +30,7 @@ func (r *Result) SeekWitnesses(known *witness.Record, asserted func() bool) {
 	r.Coverage.Witnesses = record
 	record.HasJudge, record.HasCheck = c.judge != nil, c.hasCheck
 	record.Kit = r.World.Internals().State().Kit
-	record.Count(r.Operations, r.World.Internals().State().Optional)
+	record.Count(r.workload(record.Kit), r.World.Internals().State().Optional)
 	passes := len(r.Findings) == 0 && !slices.ContainsFunc(c.results, func(x checker.Result) bool { return x.Verdict != checker.Holds })
 	for _, p := range r.Properties {
 		judged := slices.ContainsFunc(c.results, func(x checker.Result) bool { return x.Property == p.Name })
@@ -49,6 +51,16 @@ func (r *Result) SeekWitnesses(known *witness.Record, asserted func() bool) {
 	if c.asked && passes && known.Unasked == "" {
 		r.falsify(record, known, asserted)
 	}
+}
+
+// workload are the operations whose kinds count. Those of a kit end with the fault phase, since its probe and its audit
+// may record a success that they have not checked.
+func (r *Result) workload(kit bool) []history.Op {
+	if !kit || len(r.Phases) == 0 {
+		return r.Operations
+	}
+	n := sort.Search(len(r.Operations), func(i int) bool { return sim.Time(r.Operations[i].InvokedAt) >= r.Phases[0].To })
+	return r.Operations[:n]
 }
 
 // errUnread counts as a rejection.

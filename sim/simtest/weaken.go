@@ -6,6 +6,7 @@ import (
 	"runtime"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"distsim/faults"
@@ -28,6 +29,8 @@ type Weakening struct {
 type Weakened struct {
 	Report *weaken.Report // nil if nothing ran because the environment selects other runs
 	t      T
+
+	unhurried func() *weaken.Report // runs Config.Seeds; nil unless the environment has asked for fewer
 }
 
 // Weaken checks that the test can detect bugs. It removes one assumption at a time by injecting faults
@@ -73,6 +76,17 @@ func Weaken(t *testing.T, cfg Config, build func(w *sim.World), own ...Weakening
 	}
 	if out.Report, err = test.Run(ctx); err != nil {
 		fatalf(t, "simtest: %v", err)
+	}
+	if out.Report.Ran < uint64(cfg.complete().Seeds) {
+		out.unhurried = sync.OnceValue(func() *weaken.Report {
+			test.From, test.To = 1, uint64(cfg.complete().Seeds)
+			all, err := test.Run(context.Background())
+			if err != nil {
+				fatalf(t, "simtest: %v", err)
+			}
+			tell(t, all)
+			return all
+		})
 	}
 	tell(t, out.Report)
 	return out
@@ -127,7 +141,7 @@ func tell(t *testing.T, r *weaken.Report) {
 }
 
 // Want fails the test unless each named weakening was detected by some run. Without names, it requires
-// all that were tried.
+// all that were tried. If the environment has asked for few seeds, and they miss one, Config.Seeds decide.
 func (w *Weakened) Want(names ...string) {
 	w.t.Helper()
 	if w.Report == nil {
@@ -143,7 +157,12 @@ func (w *Weakened) Want(names ...string) {
 			errorf(w.t, "simtest: unknown weakening %q; this test has %s", name, strings.Join(namesOf(w.Report.Weakenings), ", "))
 		case w.Report.Weakenings[at].Noticed == 0:
 			x := w.Report.Weakenings[at]
-			errorf(w.t, "simtest: no run detects %s: %s (%s)", name, x.Shows, count(int(x.Runs), "run"))
+			if w.unhurried != nil {
+				x = w.unhurried().Weakenings[at]
+			}
+			if x.Noticed == 0 {
+				errorf(w.t, "simtest: no run detects %s: %s (%s)", name, x.Shows, count(int(x.Runs), "run"))
+			}
 		}
 	}
 }

@@ -128,3 +128,16 @@ func TestTheFirstShardWeakensWithAllSeeds(t *testing.T) {
 		}
 	}
 }
+
+func TestFewSeedsDoNotDecideThatAWeakeningIsMissed(t *testing.T) {
+	t.Setenv("SIM_SEED", "1")
+	cfg, build := pingers(false)
+	cfg.Seeds = 4
+	late := Weakening{Name: "late", Build: func(w *sim.World) {
+		build(w)
+		if w.Seed() == 4 {
+			w.AddClient(sim.Go(func(*sim.Proc) { panic("detected") }))
+		}
+	}}
+	Weaken(t, cfg, build, late).Want("late")
+}

@@ -125,8 +125,7 @@ func (r *Record) NotePass(h []history.Op, restarts []uint64) {
 	}
 }
 
-// Count adds the operations of a history, except those of the setup, and of the audit of a kit, which may record
-// a success that it has not checked. The map gives names to the optional kinds.
+// Count adds the operations of a history, except those of the setup. The map gives names to the optional kinds.
 func (r *Record) Count(h []history.Op, optional map[string]string) {
 	for i := range h {
 		kind, tally := kindOf(h[i].Call()), Tally{Tried: 1}
@@ -136,7 +135,7 @@ func (r *Record) Count(h []history.Op, optional map[string]string) {
 		if h[i].Outcome == history.OK {
 			tally.OK = 1
 		}
-		if !h[i].Setup && !(r.Kit && h[i].Audit) {
+		if !h[i].Setup {
 			r.count(kind, tally)
 		}
 	}

@@ -242,7 +242,7 @@ func TestOnlyALoopAmidRefusedConnectionsIsCheap(t *testing.T) {
 			w.AddServer(poller.Node("1h", "1h"))
 			w.AddClient(spinner.Node(attempts, "10s"))
 		})
-		check(t, strings.Join(o.Result.Coverage.Lines(), "\n"), "has a busy loop")
+		check(t, remarks(o.Result), "has a busy loop")
 		return o.Result.GuestWork
 	}
 	if retries, other := work("100"), work("2"); retries > 600_000 || other < 3_000_000 {

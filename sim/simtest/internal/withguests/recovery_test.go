@@ -281,7 +281,7 @@ func TestWhatFailsWithoutFaultsTooIsNotBlamedOnThem(t *testing.T) {
 	sellsOut := gated(t, true, protect, "sells-out")
 	runSeed(t, sellsOut, randomSeed(1, sellsOut), "probe: stops passing even without faults")
 	r := runSeed(t, gated(t, false, protect, "sells-out"), 4)
-	check(t, strings.Join(r.Coverage.Lines(), "\n"), "the clients fail even without faults")
+	check(t, remarks(r), "the clients fail even without faults")
 	counting := func(c *simtest.Config) {
 		c.Check = func(w *sim.World) error {
 			if len(w.History()) > 10 {
@@ -291,7 +291,7 @@ func TestWhatFailsWithoutFaultsTooIsNotBlamedOnThem(t *testing.T) {
 		}
 	}
 	r = runSeed(t, gated(t, false, counting), 4)
-	check(t, strings.Join(r.Coverage.Lines(), "\n"), "the clients fail even without faults")
+	check(t, remarks(r), "the clients fail even without faults")
 }
 
 func TestAFailureOfTheRunThatLearnsLeavesTheSeedsTheirFaults(t *testing.T) {

@@ -166,11 +166,15 @@ func TestFaultsAtTheFirstBoot(t *testing.T) {
 
 func TestSummaryTellsWhenTheServiceAnswered(t *testing.T) {
 	summary := func(cfg simtest.Config) string {
-		return strings.Join(try(t, cfg, 1, backends([]string{"sleep 450ms"})).Result.Coverage.Lines(), "\n")
+		r := try(t, cfg, 1, backends([]string{"sleep 450ms"})).Result
+		return strings.Join(r.Coverage.Lines(), "\n") + "\n" + remarks(r)
 	}
-	check(t, summary(simtest.Config{}), "waited for the service until 0.451s", "!note  ")
+	check(t, summary(simtest.Config{}), "waited for the service until 0.451s", "!failed before")
 	check(t, summary(simtest.Config{Script: []faults.Entry{}}), "5 of 10 operations failed before the service first answered at 500ms", "!waited")
 }
+
+// remarks are the doubts of one run, a line each.
+func remarks(r *run.Result) string { return strings.Join(r.Coverage.Remarks().Strings(), "\n") }
 
 func powerLoss(model sim.CrashModel) []faults.Entry {
 	return []faults.Entry{{Fault: faults.Crash{Target: faults.On(sim.Server(1)), Model: model}, At: sim.Time(3500 * time.Millisecond), For: 10 * time.Millisecond}}
