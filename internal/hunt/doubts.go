@@ -141,7 +141,7 @@ func (s *Sweep) Confirms(open doubt.List) (proven doubt.List, more bool) {
 // mayYetShow reports whether a sample that does not raise a doubt of absence may only have had too few runs for that.
 func (s *Sweep) mayYetShow(d doubt.Doubt) bool {
 	c := &s.Coverage
-	return c.Outcomes == nil || c.Outcomes.OK == 0 && c.Operations > 0 || d.Name == doubt.NoSuccess || d.Name == doubt.UnusedChoice ||
+	return c.Outcomes == nil || c.Outcomes.OK == 0 && (c.Operations > 0 || c.NeedsOperations) || d.Name == doubt.NoSuccess || d.Name == doubt.UnusedChoice ||
 		d.Name == doubt.CannotFail && (c.Witnesses == nil || c.Witnesses.Checker != witness.Found)
 }
 

@@ -60,7 +60,7 @@ var (
 // AllDoubts are Remarks, and what all runs together have not exercised.
 func (c *Coverage) AllDoubts(bar Bar) doubt.List {
 	all := c.Remarks()
-	if _, vacuous := c.Vacuous(); vacuous || c.NeedsOperations && c.Operations == 0 { // which explains the others
+	if _, vacuous := c.Vacuous(); vacuous || c.NeedsOperations && c.Operations == 0 && !c.Accepted.Has(doubt.NoOperations) { // which explains the others
 		return all
 	}
 	all.Add(c.Doubts.Only(func(d doubt.Doubt) bool { return d.Name.Kind().Basis == doubt.Absence && d.Runs >= c.Runs })...)

@@ -121,6 +121,9 @@ func (t *attempt) faultsCameLate(r *Result) bool {
 			invoked, returned = max(invoked, sim.Time(op.InvokedAt)), max(returned, sim.Time(op.ReturnedAt))
 		}
 	}
+	if history.Count(r.Operations).Unknown == 0 { // otherwise the last answer may have been on its way, and the next client gave up
+		invoked = returned
+	}
 	spans := t.installed.Internals().Spans()
 	if len(spans) == 0 {
 		return sum(r.Coverage.Faults, anyKind).During == 0

@@ -3,12 +3,10 @@ package run
 import (
 	"errors"
 	"slices"
-	"sort"
 
 	"distsim/checker"
 	"distsim/internal/checking/witness"
 	"distsim/internal/guests"
-	"distsim/sim"
 	"distsim/sim/history"
 )
 
@@ -53,14 +51,14 @@ func (r *Result) SeekWitnesses(known *witness.Record, asserted func() bool) {
 	}
 }
 
-// workload are the operations whose kinds count. Those of a kit end with the fault phase, since its probe and its audit
-// may record a success that they have not checked.
+// workload are the operations whose kinds count. The probe and the audit of a kit may record a success that they have
+// not checked.
 func (r *Result) workload(kit bool) []history.Op {
-	if !kit || len(r.Phases) == 0 {
+	if !kit {
 		return r.Operations
 	}
-	n := sort.Search(len(r.Operations), func(i int) bool { return sim.Time(r.Operations[i].InvokedAt) >= r.Phases[0].To })
-	return r.Operations[:n]
+	clients := r.WorkloadClients()
+	return slices.DeleteFunc(slices.Clone(r.Operations), func(op history.Op) bool { return op.ID.Client > clients })
 }
 
 // errUnread counts as a rejection.

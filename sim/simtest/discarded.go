@@ -25,7 +25,7 @@ func discardedOptions(caller runtime.Frame) (all doubt.List) {
 			continue
 		}
 		for n := range ast.Preorder(decl) {
-			if option := discardedOption(n); option != "" {
+			if config, option := discardedOption(n); option != "" && givenToSimtest(decl, config) {
 				all.Add(doubt.New(doubt.UnusedSetting, "assign the result, as in cfg = cfg."+option+"(…)",
 					"Config.%s has no effect, since its result is discarded (%s:%d)", option, name, line(n.Pos())))
 			}
@@ -34,20 +34,40 @@ func discardedOptions(caller runtime.Frame) (all doubt.List) {
 	return all
 }
 
-// discardedOption is the name of the method, if n is such a statement.
-func discardedOption(n ast.Node) string {
-	statement, ok := n.(*ast.ExprStmt)
-	if !ok {
-		return ""
+// discardedOption returns the names of the variable and the method, if n is such a statement.
+func discardedOption(n ast.Node) (config, option string) {
+	if statement, ok := n.(*ast.ExprStmt); ok {
+		if config, option, _ = callOn(statement.X); slices.Contains(addingOptions, option) {
+			return config, option
+		}
 	}
-	call, ok := statement.X.(*ast.CallExpr)
-	if !ok {
-		return ""
+	return "", ""
+}
+
+// givenToSimtest reports whether some code passes a variable to a function of this package, which shows its type.
+func givenToSimtest(code ast.Node, variable string) bool {
+	isIt := func(arg ast.Expr) bool {
+		id, ok := arg.(*ast.Ident)
+		return ok && id.Name == variable
 	}
-	if method, ok := call.Fun.(*ast.SelectorExpr); ok && slices.Contains(addingOptions, method.Sel.Name) {
-		return method.Sel.Name
+	for n := range ast.Preorder(code) {
+		if x, _, args := callOn(n); x == "simtest" && slices.ContainsFunc(args, isIt) {
+			return true
+		}
 	}
-	return ""
+	return false
+}
+
+// callOn takes x.name(args) apart. Any other node gives zeros.
+func callOn(n ast.Node) (x, name string, args []ast.Expr) {
+	if call, ok := n.(*ast.CallExpr); ok {
+		if selector, ok := call.Fun.(*ast.SelectorExpr); ok {
+			if id, ok := selector.X.(*ast.Ident); ok {
+				return id.Name, selector.Sel.Name, call.Args
+			}
+		}
+	}
+	return "", "", nil
 }
 
 // addingOptions are the methods that return a Config with more faults.

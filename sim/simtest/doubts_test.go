@@ -165,7 +165,14 @@ func TestAFaultPhaseNeedsAUnit(t *testing.T) {
 
 func TestADiscardedOptionIsAnError(t *testing.T) {
 	m := newModule(t)
-	write(t, filepath.Join(m.dir, "a_test.go"), "package a\nfunc kept() {\n\tcfg = cfg.WithClockSkew(1, 1)\n}\nfunc lost() {\n\tcfg.WithClockSkew(1, 1)\n}\n")
+	write(t, filepath.Join(m.dir, "a_test.go"), `package a
+func kept() {
+	cfg = cfg.WithClockSkew(1, 1); builder.WithClockSkew(1); simtest.Run(t, cfg, build)
+}
+func lost() {
+	cfg.WithClockSkew(1, 1); simtest.Run(t, cfg, build)
+}
+`)
 	t.Chdir(m.dir)
 	if got := discardedOptions(runtime.Frame{File: "/src/a_test.go", Line: 3}); len(got) != 0 {
 		t.Errorf("an assigned result: got %v", got)

@@ -30,7 +30,7 @@ type Weakened struct {
 	Report *weaken.Report // nil if nothing ran because the environment selects other runs
 	t      T
 
-	unhurried func() *weaken.Report // runs Config.Seeds; nil unless the environment has asked for fewer
+	unhurried func() (*weaken.Report, error) // runs Config.Seeds; nil unless the environment has asked for others
 }
 
 // Weaken checks that the test can detect bugs. It removes one assumption at a time by injecting faults
@@ -77,15 +77,10 @@ func Weaken(t *testing.T, cfg Config, build func(w *sim.World), own ...Weakening
 	if out.Report, err = test.Run(ctx); err != nil {
 		fatalf(t, "simtest: %v", err)
 	}
-	if out.Report.Ran < uint64(cfg.complete().Seeds) {
-		out.unhurried = sync.OnceValue(func() *weaken.Report {
-			test.From, test.To = 1, uint64(cfg.complete().Seeds)
-			all, err := test.Run(context.Background())
-			if err != nil {
-				fatalf(t, "simtest: %v", err)
-			}
-			tell(t, all)
-			return all
+	if seeds := uint64(r.cfg.Seeds); test.From != 1 || out.Report.Ran < seeds {
+		out.unhurried = sync.OnceValues(func() (*weaken.Report, error) {
+			test.From, test.To = 1, seeds
+			return test.Run(context.Background())
 		})
 	}
 	tell(t, out.Report)
@@ -141,7 +136,7 @@ func tell(t *testing.T, r *weaken.Report) {
 }
 
 // Want fails the test unless each named weakening was detected by some run. Without names, it requires
-// all that were tried. If the environment has asked for few seeds, and they miss one, Config.Seeds decide.
+// all that were tried. If the environment has chosen the seeds, and they miss one, Config.Seeds decide.
 func (w *Weakened) Want(names ...string) {
 	w.t.Helper()
 	if w.Report == nil {
@@ -158,7 +153,11 @@ func (w *Weakened) Want(names ...string) {
 		case w.Report.Weakenings[at].Noticed == 0:
 			x := w.Report.Weakenings[at]
 			if w.unhurried != nil {
-				x = w.unhurried().Weakenings[at]
+				all, err := w.unhurried()
+				if err != nil {
+					fatalf(w.t, "simtest: %v", err)
+				}
+				x = all.Weakenings[at]
 			}
 			if x.Noticed == 0 {
 				errorf(w.t, "simtest: no run detects %s: %s (%s)", name, x.Shows, count(int(x.Runs), "run"))

@@ -36,6 +36,7 @@ type recorder struct {
 	records records
 	callers map[string]*caller // by the process of their lines
 	writes  int
+	whole   int // the latest write that had both lines of an operation
 	invoked uint64
 }
 
@@ -150,8 +151,13 @@ func (n *node) complete(e *jepsen.Event) (err error) {
 	if end.Outcome, end.Value, err = jepsen.Output(c.invocation.Call, c.input, e); err != nil {
 		return err
 	}
-	if c.write == n.recorder.writes && end.Outcome == history.OK { // that can cause a false violation, but hides none
-		n.raise(doubt.New(doubt.Note, "flush the invocation before the request",
+	if r := &n.recorder; c.write == r.writes && end.Outcome == history.OK {
+		name := doubt.Note // that can cause a false violation, but hides none
+		if r.whole == r.writes {
+			name = doubt.BadRecording // a buffer also moves an operation past others
+		}
+		r.whole = r.writes
+		n.raise(doubt.New(name, "flush the invocation before the request",
 			"wrote both lines of an operation to $SIM_HISTORY at once, so its times may be wrong, and so may a verdict"))
 	}
 	c.op = 0

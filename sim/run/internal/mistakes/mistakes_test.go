@@ -2,6 +2,7 @@ package mistakes_test
 
 import (
 	"fmt"
+	"log/slog"
 	"regexp"
 	"strings"
 	"sync"
@@ -202,6 +203,11 @@ func TestAClientThatAssertsNeedsNoChecker(t *testing.T) {
 	}{
 		"only records": {func(p *sim.Proc) {
 			p.Invoke(p.NextOp(), "read").Unknown(fmt.Errorf("no reply").Error())
+		}, "no checker reads them"},
+		"only logs": {func(p *sim.Proc) {
+			logger := slog.New(slog.DiscardHandler)
+			p.Invoke(p.NextOp(), "read").OK(1)
+			logger.Error("a reply", "value", 1)
 		}, "no checker reads them"},
 		"asserts": {func(p *sim.Proc) {
 			p.Invoke(p.NextOp(), "read").OK(1)

@@ -198,8 +198,17 @@ func isAssertion(f *file, call *ast.CallExpr) bool {
 	if x, ok := e.X.(*ast.Ident); ok && x.Obj == nil && f.imports[x.Name] != "" {
 		return strings.Contains(f.imports[x.Name], "/testify/")
 	}
-	name := e.Sel.Name
-	return slices.Contains([]string{"Report", "Errorf", "Fatal", "Fatalf", "Fail", "FailNow"}, name) || name == "Error" && len(call.Args) > 0
+	return slices.Contains([]string{"Report", "Error", "Errorf", "Fatal", "Fatalf", "Fail", "FailNow"}, e.Sel.Name) && isTestOrWorld(f, e.X)
+}
+
+// isTestOrWorld goes by the declaration of a variable, and by the usual names of a variable or a field.
+func isTestOrWorld(f *file, e ast.Expr) bool {
+	id, isVariable := e.(*ast.Ident)
+	if field, ok := e.(*ast.SelectorExpr); ok {
+		id = field.Sel
+	}
+	return id != nil && slices.Contains([]string{"t", "tb", "w", "world"}, strings.ToLower(id.Name)) ||
+		isVariable && mentions(f.declOf(id).node, "testing", "rapid", "World")
 }
 
 func (s *scan) selects(f *file, e *ast.SelectorExpr) {
