@@ -15,7 +15,7 @@ import (
 var onlyPuts = []string{"checker-cannot-fail"}
 
 func checkedKV(seeds int) Config {
-	return Config{Seeds: seeds, Chaos: time.Second, Judge: Linearizable(spec.KV()), Accept: onlyPuts, Faults: faults.Model{Kinds: []faults.Kind{"crash"}, MaxDown: 1}}
+	return Config{Seeds: seeds, Chaos: time.Second, Judge: Linearizable(spec.KV()), Accept: append([]string{"no-faults"}, onlyPuts...), Faults: faults.Model{Kinds: []faults.Kind{"crash"}, MaxDown: 1}}
 }
 
 // putTo builds three servers without a View, and a client that puts once.
