@@ -102,7 +102,7 @@ func TestPrograms(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got, want := raft.Report.Replay, "simctl replay raft --seed 7 --set nodes=3"; got != want {
+	if got, want := raft.Report.Replay, "simctl replay raft --seed 7 --shape default --set nodes=3"; got != want {
 		t.Errorf("replay: got %q, want %q", got, want)
 	}
 }

@@ -51,7 +51,7 @@ Clocks stay exact, and disks keep what was synced. Each scenario has its own kin
 | [a Maelstrom test](maelstrom.md) | ~--nemesis partition,loss~ |
 
 ~simctl replay SCENARIO --seed N~ prints the faults of a seed among its events, and ~simctl run~ with ~--out FILE~
-saves them as a plan. Both also take [a Go test or a Compose project](simctl.md#selecting-a-run); ~replay~ takes ~--shape drawn~ for the seed of a scenario's hunt.
+saves them as a plan. Both also take [a Go test or a Compose project](simctl.md#selecting-a-run).
 
 ## Kinds
 

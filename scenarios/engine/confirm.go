@@ -17,7 +17,7 @@ func (c *chase) confirm(ctx context.Context) {
 		return
 	}
 	difference, err := hunt.Confirm(o.failed, func(opt run.Options) (*run.Result, error) {
-		return h.Scenario.execute(o.plan, opt, Options{Drawn: h.Drawn, blackBox: h.BlackBox})
+		return h.Scenario.execute(o.plan, opt, Options{Drawn: h.draws(o.plan.Seed), blackBox: h.BlackBox})
 	})
 	i := slices.IndexFunc(failures, func(x Failure) bool { return x.Seed == o.seed })
 	if err != nil || difference == "" || i < 0 { // after an error, the failure stands

@@ -24,7 +24,7 @@ type Hunt struct {
 	Workers  int           // worlds that run at once; each is single-threaded
 	Keep     bool          // go on after an undeclared violation
 	Declared int           // list this many runs with declared violations; 0: the first ten
-	Drawn    bool          // draw the parameters that are left open, and faults, as Options.Drawn says
+	Drawn    bool          // draw the parameters that are left open, and faults, as Options.Drawn says; not for seed 1
 	Progress func(done uint64)
 
 	// BlackBox ignores the violations of invariants, and generates all faults from the fault model in
@@ -178,7 +178,7 @@ func (c *chase) try(w *sim.World, seed uint64) (outcome, *sim.World, error) {
 		in = nil
 	}
 	began := time.Now()
-	ran, err := h.Scenario.runIn(in, plan, Options{Drawn: h.Drawn, blackBox: h.BlackBox, cells: c.control(seed), witnesses: c.knownWitnesses(seed)})
+	ran, err := h.Scenario.runIn(in, plan, Options{Drawn: h.draws(seed), blackBox: h.BlackBox, cells: c.control(seed), witnesses: c.knownWitnesses(seed)})
 	if err != nil {
 		return outcome{}, w, err
 	}
@@ -236,9 +236,12 @@ func (h *Hunt) outcomeOf(seed uint64, ran *Run) (o outcome, err error) {
 	return o, err
 }
 
+// draws reports whether the hunt randomizes the parameters and the faults of a seed.
+func (h *Hunt) draws(seed uint64) bool { return h.Drawn && h.Scenario.Randomizes(seed) }
+
 // shape is the parameters of a seed.
 func (h *Hunt) shape(seed uint64) (Values, error) {
-	if h.Drawn {
+	if h.draws(seed) {
 		return h.Scenario.Shape(seed, h.Params)
 	}
 	return h.Scenario.Resolve(h.Params)

@@ -194,7 +194,7 @@ func (c *chase) repeat() {
 	}
 	c.loop.Lock() // it may count known causes, which the journal reads
 	first, unsteady, err := c.session.Retrace(func(plan faults.Plan, o run.Options) (*run.Result, error) {
-		return h.Scenario.execute(plan, o, Options{Drawn: h.Drawn, blackBox: h.BlackBox})
+		return h.Scenario.execute(plan, o, Options{Drawn: h.draws(plan.Seed), blackBox: h.BlackBox})
 	})
 	c.loop.Unlock()
 	c.err = err

@@ -8,37 +8,40 @@ import (
 	"distsim/faults"
 )
 
-// ReplayArgs is how simctl is asked to repeat a seed with these parameters: replay raft
-// --seed 57 --set nodes=7.
+// Randomizes reports whether simctl gives a seed drawn parameters and faults, unless --shape default forbids that.
+// Seed 1 keeps the defaults, and a test that runs elsewhere has one configuration.
+func (s *Scenario) Randomizes(seed uint64) bool { return seed != 1 && s.Elsewhere == nil }
+
+// ReplayArgs is how simctl is asked to repeat a seed with these parameters and nothing drawn: replay raft
+// --seed 57 --shape default --set nodes=7.
 func (s *Scenario) ReplayArgs(seed uint64, values Values) []string {
-	words := []string{"replay", s.Name, "--seed", strconv.FormatUint(seed, 10)}
-	for _, v := range values {
-		usual := slices.ContainsFunc(s.Params, func(p Param) bool { return p.Name == v.Name && p.isDefault(v.Text) })
-		if !usual {
-			words = append(words, "--set", v.Name+"="+v.Text)
-		}
+	given := slices.DeleteFunc(slices.Clone(values), func(v Value) bool {
+		return slices.ContainsFunc(s.Params, func(p Param) bool { return p.Name == v.Name && p.isDefault(v.Text) })
+	})
+	words := s.DrawnReplayArgs(seed, given)
+	if s.Randomizes(seed) && (s.Script == nil || s.draws(given) || s.hasOutages(values)) {
+		words = slices.Insert(words, 4, "--shape", "default")
 	}
 	return words
 }
 
 // replayArgs is how simctl is asked to repeat a seed of the hunt; nil: only its plan repeats it.
 func (h *Hunt) replayArgs(r *Report) []string {
-	if h.BlackBox && h.Scenario.Script != nil {
+	switch {
+	case h.BlackBox && h.Scenario.Script != nil:
 		return nil
+	case h.draws(r.Seed):
+		return h.Scenario.DrawnReplayArgs(r.Seed, h.Params)
 	}
-	if !h.Drawn || !r.drawnFaults && !h.Scenario.draws(h.Params) && !h.Scenario.hasOutages(r.Params) {
-		return h.Scenario.ReplayArgs(r.Seed, r.Params)
-	}
-	return h.Scenario.DrawnReplayArgs(r.Seed, h.Params)
+	return h.Scenario.ReplayArgs(r.Seed, r.Params)
 }
 
 // hasOutages reports whether a hunt scripts faults for some seeds that they do not have otherwise.
 func (s *Scenario) hasOutages(v Values) bool { return s.Declare != nil && s.Declare(v).Outages != nil }
 
-// DrawnReplayArgs is likewise for the run that a hunt draws from the seed, some parameters being
-// given.
+// DrawnReplayArgs is likewise for the run that simctl gives the seed, some parameters being given.
 func (s *Scenario) DrawnReplayArgs(seed uint64, given []Value) []string {
-	words := []string{"replay", s.Name, "--seed", strconv.FormatUint(seed, 10), "--shape", "drawn"}
+	words := []string{"replay", s.Name, "--seed", strconv.FormatUint(seed, 10)}
 	for _, v := range given {
 		words = append(words, "--set", v.Name+"="+v.Text)
 	}

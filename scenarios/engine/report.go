@@ -44,8 +44,7 @@ type Report struct {
 
 	Coverage *run.Coverage `json:"coverage,omitempty"` // what the run has exercised
 
-	drawnFaults bool   // from the seed
-	headline    string // the property of the run's; a caller may have removed it
+	headline string // the property of the run's; a caller may have removed it
 }
 
 // PropertyReport is the verdict on one property.
@@ -170,7 +169,7 @@ func reportOf(r *run.Result) *Report {
 		Scenario: r.Plan.Scenario, Seed: r.Plan.Seed, Params: Values(paramsOf(r.Plan.Params)), Verdict: r.Verdict().String(),
 		Events: r.Events, VirtualNS: int64(r.End), TraceHash: hex16(r.Hash), Fingerprint: r.Trace.Fingerprint,
 		History: Counts(r.History), Liveness: livenessOf(r.Liveness), Measures: measuresOf(r.Measures),
-		Unapplied: unappliedOf(r.Unapplied), DrawnUnapplied: r.DrawnUnapplied, Coverage: coverageOf(r.Coverage), drawnFaults: r.DrawnFaults,
+		Unapplied: unappliedOf(r.Unapplied), DrawnUnapplied: r.DrawnUnapplied, Coverage: coverageOf(r.Coverage),
 	}
 	if f := r.Headline(); f != nil {
 		out.headline = f.Property

@@ -95,6 +95,7 @@ func (r *runner) execute(t testing.TB, a attempt, opt run.Options) (tr *trial, e
 	asserted, skipped := r.failsTest(t, a, func() bool {
 		var exited evidence.Exited
 		if tr, err = r.cfg.trial(a.plan, r.builder(t), opt); err == nil {
+			tr.numbered = isNumbered(a.plan)
 			r.tellOfControl()
 			asserts.watch(t)
 			if !a.parallel {

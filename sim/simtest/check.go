@@ -115,6 +115,9 @@ func (h *search) check(t *testing.T, property func(*rapid.T)) {
 			h.drawPlans(t, property)
 		}
 	case h.cfg.input != nil && h.order.plan == "":
+		if h.order.from == h.order.to {
+			must(t, h.checkNumber(seedPlan(h.order.from)))
+		}
 		say(t, fmt.Sprintf("simtest: %s: a numbered seed generates its own %s; to repeat a failure that rapid has found, use SIM_PLAN\n", t.Name(), h.cfg.input.param))
 	}
 	h.test(t)

@@ -24,6 +24,7 @@ import (
 type files struct {
 	plan, report  string // "": not written
 	replay, debug string // the commands
+	simctl, bare  string // likewise replay it with simctl, and without the file
 	browser       string // the command that opens the plan with moves
 	fixed         string // the command that checks a fix, if the plan is shrunk
 	history       string // the command for Porcupine's visualization, if linearizability is violated
@@ -73,6 +74,7 @@ func (r *runner) repeater(t testing.TB) repeater {
 // withReport writes an HTML report beside a plan, if the run was recorded.
 func (r *runner) withReport(plan string, report page.Run) files {
 	f := files{plan: plan, replay: r.site.replay(filepath.ToSlash(plan)), debug: report.Debug}
+	f.simctl = r.site.simctl() + " replay " + r.site.fromRoot(plan)
 	f.browser = r.site.simctl() + " serve " + r.site.fromRoot(plan)
 	if report.Result == nil {
 		return f
@@ -107,7 +109,7 @@ func labelled(label, value string) string {
 
 // commands end a report: what to do next.
 func (f files) commands() string {
-	return f.problem + labelled("replay", f.replay) + labelled("browser", f.browser) + labelled("fixed", f.fixed)
+	return f.problem + labelled("replay", f.replay) + labelled("replay", f.simctl) + labelled("replay", f.bare) + labelled("browser", f.browser) + labelled("fixed", f.fixed)
 }
 
 // details are the further ways to look at the run.
@@ -126,6 +128,9 @@ func (o *Outcome) footer(own files, notes string) string {
 	shown, about := own, notes
 	if s.shrunk {
 		shown, about = s.files, fitted(o.outsideModel()+notes, textWidth)+own.problem
+		if o.numbered || shown.bare == "" {
+			shown.bare = own.bare
+		}
 	}
 	details := input + labelled("params", s.params)
 	switch {

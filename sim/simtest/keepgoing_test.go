@@ -142,7 +142,7 @@ func TestKeepGoingReportsEachCauseOnce(t *testing.T) {
 	output := m.fails(t, "brittle", env, "FAIL (see above) after seeds 1-200", "fails ("+lateCause+"); going on")
 	table, plans := tableOf(output), m.plans(t)
 	contains(t, table, lateCause, earlyCause, "-small.yaml (1 fault", "-small.yaml (2 faults")
-	if n := strings.Count(output, "replay: "); n != 2 || len(plans) != 4 {
+	if n := strings.Count(output, "replay:   SIM_PLAN"); n != 2 || len(plans) != 4 {
 		t.Errorf("%d reports and the plans %v, want two causes with two plans each:\n%s", n, plans, output)
 	}
 	if strings.Contains(output, "distsim/sim.(*") {
@@ -150,7 +150,7 @@ func TestKeepGoingReportsEachCauseOnce(t *testing.T) {
 	}
 
 	again := m.fails(t, "brittle", env, "FAIL (see above) after seeds 1-200")
-	if tableOf(again) != table || !slices.Equal(m.plans(t), plans) || strings.Count(again, "replay: ") != 2 {
+	if tableOf(again) != table || !slices.Equal(m.plans(t), plans) || strings.Count(again, "replay:   SIM_PLAN") != 2 {
 		t.Errorf("a second run has the plans %v, want %v and the same table:\n%s", m.plans(t), plans, again)
 	}
 	for _, processors := range []string{"1", "4"} {

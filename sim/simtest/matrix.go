@@ -81,6 +81,9 @@ func (r *runner) chooseFailure(first *Outcome, tr *trial, a attempt) *Outcome {
 	for _, further := range first.Result.Further {
 		all = append(all, outcomeOf(further, tr.own).recorded(tr))
 	}
+	for _, o := range all {
+		o.numbered = tr.numbered
+	}
 	wanted := func(o *Outcome) bool {
 		names := hunt.NarrowNames(r.hunt.Fresh(o.symptoms()))
 		return len(names) > 0 && (a.job.Cause == "" || slices.Contains(names, a.job.Cause))

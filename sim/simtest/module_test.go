@@ -70,13 +70,13 @@ func TestSweepOutlineOfTheREADME(t *testing.T) {
 	}
 }
 
-// checkIsShort requires of the first report in an output at most 30 lines of 120 columns, and then the three commands.
+// checkIsShort requires of the first report in an output at most 30 lines of 120 columns, and then the commands.
 func checkIsShort(t *testing.T, output string) {
 	t.Helper()
 	report, commands, _ := strings.Cut(output, "replay: ")
 	lines := strings.Split(report, "\n")
 	isWide := func(line string) bool { return utf8.RuneCountInString(line) > 120 }
-	if len(lines)+2 > 30 || slices.ContainsFunc(lines[1:], isWide) || !regexp.MustCompile(`^.*\n *browser: .*\n *fixed: `).MatchString(commands) {
+	if len(lines)+2 > 30 || slices.ContainsFunc(lines[1:], isWide) || !regexp.MustCompile(`^.*\n *replay: .*simctl replay .*\n *replay: .*needs no file\n *browser: .*\n *fixed: `).MatchString(commands) {
 		t.Errorf("the report is too long or too wide, or does not end with replay, browser and fixed:\n%s", output)
 	}
 }

@@ -45,6 +45,7 @@ type Outcome struct {
 	outline  *story.Story     // likewise, with tested faults
 
 	asserted bool // it has called t.Error or t.Fatal, and each further run would do so again
+	numbered bool // its seed alone names it
 	troubled bool // the rerun has met an error of the real machine, or has failed the test
 
 	audience advice.Audience // of its report

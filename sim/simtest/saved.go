@@ -162,7 +162,9 @@ func (r *runner) keep(o *Outcome) files {
 	if err != nil {
 		return unsaved(plan, err)
 	}
-	return r.filesOf(o, file)
+	saved := r.filesOf(o, file)
+	saved.bare = r.site.fromLog(o, file)
+	return saved
 }
 
 // planOf is the plan that repeats an outcome, for a file of this test.

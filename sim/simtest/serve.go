@@ -34,6 +34,9 @@ func (r *runner) served(t testing.TB) bool {
 
 // answer runs a plan for simctl. If the test fails meanwhile, that may be due to another run, so the plan runs again alone.
 func (r *runner) answer(t testing.TB, plan faults.Plan, opt run.Options) (*run.Result, error) {
+	if err := r.checkNumber(plan); err != nil {
+		return nil, err
+	}
 	if r.cfg.Parallel && opt.Witnesses == nil {
 		r.serving.RLock()
 		result, err := r.answerOnce(t, attempt{plan: plan, parallel: true}, opt)

@@ -63,7 +63,9 @@ func (r *runner) withSmall(t testing.TB, o *Outcome, notes string) string {
 		r.analyze(t, o, saved.plan, r.order.shrink)
 	}
 	if o.small != nil && !o.small.shrunk { // the explanation may point at another step
+		bare := saved.bare
 		saved = r.filesOf(o, saved.plan)
+		saved.bare = bare
 	}
 	return o.footer(saved, notes)
 }
@@ -248,6 +250,7 @@ func (r *runner) keepShrunk(t testing.TB, f *triage.Failure, original string) fi
 	report.Whole = filepath.Base(pageFile(original))
 	report.Debug = r.site.debug(place, f.Small, delve.Explained(f.Small, f.Why))
 	saved := r.withReport(place, report)
+	saved.bare = r.site.fromLog(&Outcome{}, place)
 	saved.fixed = r.site.simctl() + " fixed " + r.site.fromRoot(place)
 	return saved
 }

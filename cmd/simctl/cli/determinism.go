@@ -3,7 +3,7 @@ package cli
 import (
 	"fmt"
 
-	"distsim/faults"
+	"distsim/cmd/simctl/internal/subject"
 	"distsim/scenarios"
 	"distsim/sim"
 )
@@ -11,19 +11,19 @@ import (
 // runTwice runs a plan twice, also looking at payloads and views, and returns
 // the first run and where the second parts from it. If it does, two more runs
 // with records name the first record that differs.
-func runTwice(s *scenarios.Scenario, plan faults.Plan) (*scenarios.Run, sim.Divergence, error) {
-	closely := scenarios.Options{Fingerprint: true, FreezeCheck: true}
-	first, err := s.Run(plan, closely)
+func runTwice(p *subject.Plan) (*scenarios.Run, sim.Divergence, error) {
+	closely := scenarios.Options{Fingerprint: true, FreezeCheck: true, Drawn: p.Drawn()}
+	first, err := p.Scenario.Run(p.Plan, closely)
 	if err != nil {
 		return nil, sim.Divergence{}, err
 	}
-	second, err := s.Run(plan, closely)
+	second, err := p.Scenario.Run(p.Plan, closely)
 	if err != nil {
 		return nil, sim.Divergence{}, err
 	}
 	d := sim.Diverge(first.Result.Trace, second.Result.Trace)
 	if !d.Same {
-		d, err = firstDifference(s, plan, d)
+		d, err = firstDifference(p, d)
 	}
 	return first, d, err
 }
@@ -31,13 +31,13 @@ func runTwice(s *scenarios.Scenario, plan faults.Plan) (*scenarios.Run, sim.Dive
 // firstDifference looks for the record at which two runs part. The two that are
 // recorded may agree where the original ones did not; then the original
 // interval is all there is to say.
-func firstDifference(s *scenarios.Scenario, plan faults.Plan, seen sim.Divergence) (sim.Divergence, error) {
-	recorded := scenarios.Options{Records: true, Fingerprint: true, FreezeCheck: true}
-	first, err := s.Run(plan, recorded)
+func firstDifference(p *subject.Plan, seen sim.Divergence) (sim.Divergence, error) {
+	recorded := scenarios.Options{Records: true, Fingerprint: true, FreezeCheck: true, Drawn: p.Drawn()}
+	first, err := p.Scenario.Run(p.Plan, recorded)
 	if err != nil {
 		return seen, err
 	}
-	second, err := s.Run(plan, recorded)
+	second, err := p.Scenario.Run(p.Plan, recorded)
 	if err != nil {
 		return seen, err
 	}

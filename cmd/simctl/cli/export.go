@@ -62,7 +62,6 @@ Exit status: 0 written, whatever the verdict, 2 usage error, 130 interrupted.`,
 			if err != nil {
 				return err
 			}
-			a.noteOtherRun(file, run, seedUseOf(cmd, false))
 			if format.Values {
 				if err := file.FetchValues(run.Result); err != nil {
 					return in("--format "+format.Name, err)

@@ -2,7 +2,6 @@ package cli_test
 
 import (
 	"bufio"
-	"encoding/json"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -103,7 +102,6 @@ func TestSlipsNameTheRightForm(t *testing.T) {
 		"run raft --skew 10":          "simctl run raft --out plan.yaml",
 		"list --skew":                 "(there are: ",
 		"run raft --seeds 1-5":        "simctl hunt raft --seeds",
-		"run raft --shape drawn":      "simctl replay raft --seed N --shape drawn",
 		"replay raft -rapid.seed=3":   "is a flag of go test",
 		"run lock-skew --set ppm=10%": "write 100000",
 		"test raft":                   "'simctl hunt raft'",
@@ -134,96 +132,6 @@ func commandAfter(label, output string) []string {
 	return strings.Fields(line)
 }
 
-// violates reports whether a command prints the JSON of a run that violates a property.
-func violates(t *testing.T, property string, args ...string) (bool, result) {
-	t.Helper()
-	r := simctl(t, append(args, "--json")...)
-	var report struct{ Properties []scenarios.PropertyReport }
-	if err := json.Unmarshal([]byte(r.stdout), &report); err != nil {
-		t.Fatalf("%v: %v\n%s", args, err, r.stderr)
-	}
-	isIt := func(p scenarios.PropertyReport) bool {
-		return p.Name == property && (p.Verdict == "violated" || p.Verdict == "stalled")
-	}
-	return slices.ContainsFunc(report.Properties, isIt), r
-}
-
-// The obvious command for a seed that a hunt names shows the failure, or prints a command that does.
-func TestSweepFailingSeedsOfHuntsReplay(t *testing.T) {
-	sweep.Only(t)
-	redirected := 0
-	for _, s := range scenarios.All() {
-		values, err := s.Resolve(nil)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if !slices.ContainsFunc(s.Declare(values).Properties, func(d scenarios.Declared) bool { return d.Promise != scenarios.Holds }) {
-			continue
-		}
-		for _, x := range firstFailures(t, s) {
-			shown, r := violates(t, x.Property, "replay", s.Name, "--seed", fmt.Sprint(x.Seed))
-			if named := commandAfter("--shape drawn", r.stderr); !shown && len(named) > 0 {
-				shown, _ = violates(t, x.Property, named...)
-				redirected++
-			}
-			if !shown {
-				t.Errorf("%s, seed %d: replay neither violates %s nor names a command that does\n%s", s.Name, x.Seed, x.Property, r.stderr)
-			}
-		}
-	}
-	if redirected == 0 {
-		t.Error("no seed needed --shape drawn; try more of them")
-	}
-}
-
-// firstFailures are the first expected violations of a scenario's hunt.
-func firstFailures(t *testing.T, s *scenarios.Scenario) (found []scenarios.Failure) {
-	wanted, last := testlevel.Pick(t, 1, 1, 3), testlevel.Pick[uint64](t, 10, 10, 200)
-	for seed := uint64(1); seed <= last && len(found) < wanted; seed++ {
-		rep, err := (&scenarios.Hunt{Scenario: s, From: seed, To: seed, Workers: 1, Drawn: true}).Run(t.Context())
-		if err != nil {
-			t.Fatal(err)
-		}
-		found = append(found, rep.Seen...)
-	}
-	return found
-}
-
-// Seed 9 of raft-joint-naive fails only in a hunt.
-func TestCommandsNameTheRunOfAHunt(t *testing.T) {
-	const drawn = "simctl replay raft-joint-naive --seed 9 --shape drawn"
-	for line, want := range map[string]string{
-		"run raft-joint-naive --seed 9":                    drawn + "\n",
-		"replay raft-joint-naive --seed 9":                 drawn + "\n",
-		"replay raft-joint-naive --seed 9 -i":              drawn + "\n",
-		"replay raft-joint-naive --seed 9 --set nodes=5":   drawn + " --set nodes=5\n",
-		"explain raft-joint-naive --seed 9":                drawn + "\n",
-		"export raft-joint-naive --seed 9 --format jsonl":  drawn + "\n",
-		"replay raft-joint-naive --seed 9 --shape default": "a hunt with --set or --black-box",
-	} {
-		if r := simctl(t, strings.Fields(line)...); !strings.Contains(r.stderr, want) {
-			t.Errorf("%s: want %q in %q", line, want, r.stderr)
-		}
-	}
-	if r := simctl(t, "run", "raft", "--seed", "9"); r.stderr != "" {
-		t.Errorf("a seed that passes either way has the note %q", r.stderr)
-	}
-}
-
-func TestServeNamesTheRunOfAHunt(t *testing.T) {
-	in := &invocation{t: t, dir: t.TempDir(), real: true}
-	cmd := in.command("serve", "raft-joint-naive", "--seed", "9", "--port", "0")
-	output, err := cmd.StdoutPipe()
-	in.do(err)
-	cmd.Stderr = cmd.Stdout
-	in.do(cmd.Start())
-	defer cmd.Wait()
-	defer cmd.Process.Kill()
-	if first, _ := bufio.NewReader(output).ReadString('\n'); !strings.Contains(first, "--seed 9 --shape drawn") {
-		t.Errorf("the first line is %q, want the replay of the hunt's run", first)
-	}
-}
-
 func TestWeakenSaysHowToReplay(t *testing.T) {
 	if r := simctl(t, "weaken", "raft", "--only", "smaller-quorum", "--seeds", "1-4"); !strings.Contains(r.stdout, "save its plan with --out DIR") {
 		t.Errorf("want --out in\n%s%s", r.stdout, r.stderr)
@@ -236,7 +144,7 @@ func TestMergedShardsNameTheReplayOfTheirHunt(t *testing.T) {
 		r := in.run("hunt", "raft-joint-naive", "--seeds", "8-9", "--set", "nodes=5", "--shard", k+"/2", "--json")
 		in.do(os.WriteFile(filepath.Join(in.dir, k), []byte(r.stdout), 0o644))
 	}
-	const want = "replay: simctl replay raft-joint-naive --seed 8 --shape drawn --set nodes=5\n"
+	const want = "replay: simctl replay raft-joint-naive --seed 8 --set nodes=5\n"
 	if r := in.run("merge", "1", "2"); !strings.HasSuffix(r.stdout, want) {
 		t.Errorf("want %q at the end of\n%s%s", want, r.stdout, r.stderr)
 	}

@@ -79,7 +79,7 @@ func (a *app) huntCommand(needs subject.Feature, by hunter) *cobra.Command {
 failing seed is reported, regardless of timing, and each failing seed is saved as a plan.
 Expected violations do not stop a hunt; --declared saves their plans too.
 
-Each seed gets a randomized configuration (swarm testing): the numbers of servers and
+Each seed but 1 gets a randomized configuration (swarm testing): the numbers of servers and
 clients, and options of the protocol. 'simctl list SCENARIO' shows the values. --set
 fixes a parameter, and --shape default uses the defaults for all others.
 

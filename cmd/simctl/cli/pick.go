@@ -3,6 +3,8 @@ package cli
 import (
 	"errors"
 	"fmt"
+	"math"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -20,15 +22,13 @@ type pickFlags struct {
 	needs  subject.Feature
 	probes *subject.Probes
 	kept   string
-	use    seedUse
 }
 
 func (f *pickFlags) add(cmd *cobra.Command, what string) {
-	f.seed, f.shape = 1, defaultShape
+	f.seed = 1
 	cmd.Flags().Var(&f.seed, "seed", what+" this seed of a scenario")
 	cmd.Flags().Var(&f.set, "set", "set a parameter of a scenario; repeat for more")
-	cmd.Flags().Var(&f.shape, "shape", "drawn: use the randomized configuration that a hunt gives this seed")
-	cmd.Flags().Lookup("shape").DefValue = "" // or the help would end in "(default default)"
+	f.shape.add(cmd)
 	cmd.Flags().StringVar(&f.test, "test", "", testFlag)
 }
 
@@ -37,9 +37,16 @@ func (a *app) picked(cmd *cobra.Command, args []string, f *pickFlags) (*subject.
 	ref := a.env.Ref(args, f.test)
 	ref.Seed, ref.Set, ref.Drawn, ref.Needs, ref.Probes = uint64(f.seed), scenarios.Values(f.set), f.shape == drawnShape, f.needs, f.probes
 	ref.Kept = f.kept
-	f.use = seedUseOf(cmd, true)
 	if ref.File != "" && (cmd.Flags().Changed("seed") || len(f.set) > 0 || cmd.Flags().Changed("shape")) {
 		return nil, fmt.Errorf("%s already sets the seed and the parameters; edit it, or omit --seed, --set and --shape", ref.File)
+	}
+	return a.openRun(ref)
+}
+
+// openRun opens the run that a command line names.
+func (a *app) openRun(ref subject.Ref) (*subject.Plan, error) {
+	if strings.HasPrefix(ref.Name, subject.TestPrefix) && ref.Seed > math.MaxUint32 { // rapid's seeds have 64 random bits
+		a.env.Notef("note: --seed is the number of SIM_SEED. If this one is rapid's, replay the plan that the test has saved, or give it to go test as -rapid.seed")
 	}
 	return a.env.Open(a.ctx, ref)
 }

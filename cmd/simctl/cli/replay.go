@@ -41,8 +41,7 @@ the failure. If the plan has an expect: section, the results are compared with i
 the trace hash, if the same build recorded the plan, and neither it nor an input has changed.
 A short failing run of handlers also gets the list of its steps, as from 'simctl explain'.
 
-A hunt gives each seed other parameters and faults than 'simctl run' does. For a seed that a
-hunt has named, add --shape drawn and the hunt's --set flags.
+A seed gives the same run as in a hunt with the same --set flags.
 
 With -i, step through the run forwards and backwards, inspect its nodes and messages,
 and branch it: drop, delay or deliver a message, and continue from there.
@@ -51,7 +50,7 @@ Exit status: 0 the run matches the plan's expect: section, 1 it does not; withou
 section, 0 and 1 are as for 'simctl run'. 2 usage error, 3 inconclusive, 130 interrupted.`,
 		Example: `  simctl replay failures/raft-57.yaml
   simctl replay store/testdata/sim/TestRegister/seed-8.yaml     a plan that go test wrote
-  simctl replay raft-joint-naive --seed 9 --shape drawn         a seed that fails in a hunt
+  simctl replay raft-joint-naive --seed 9                       a seed that fails in a hunt
   simctl replay raft --seed 57 --from 1s --to 2s
   simctl replay raft --seed 57 --width 120 --ascii | less
   simctl replay split-brain --seed 1 -i           step by step; ? lists the commands`,
@@ -126,10 +125,8 @@ func (a *app) retell(file *subject.Plan, stop *sim.Breakpoint, f *replayFlags) e
 		return in("--break "+f.breakAt, err)
 	}
 	if f.steps {
-		a.noteOtherRun(file, run, f.use)
 		return a.steps(file, run, f)
 	}
-	defer a.noteOtherRun(file, run, f.use) // below the transcript
 	if stop == nil {
 		run.Report.Stories = failure.Stories(file.Scenario, run.Result)
 	} else {

@@ -9,7 +9,6 @@ import (
 
 	"distsim/cmd/simctl/internal/failure"
 	"distsim/cmd/simctl/internal/subject"
-	"distsim/faults"
 	"distsim/scenarios"
 	"distsim/sim"
 )
@@ -18,6 +17,7 @@ import (
 type runFlags struct {
 	seed  seedValue
 	set   settings
+	shape shape
 	test  string
 	plan  string
 	out   string
@@ -28,8 +28,6 @@ type runFlags struct {
 	json  bool
 
 	pageAsked, opsAsked bool // --html and --history are there, if only with an empty name
-
-	use seedUse
 }
 
 func (a *app) run() *cobra.Command {
@@ -100,6 +98,7 @@ Exit status: 0 PASS or FAIL (expected), 1 any other FAIL, 2 usage error,
 func (f *runFlags) add(cmd *cobra.Command) {
 	cmd.Flags().Var(&f.seed, "seed", "the seed of the run; for an experiment, the first seed")
 	cmd.Flags().Var(&f.set, "set", "set a parameter; repeat for more ('simctl list SCENARIO' shows them)")
+	f.shape.add(cmd)
 	cmd.Flags().StringVar(&f.test, "test", "", testFlag)
 	cmd.Flags().StringVar(&f.plan, "plan", "", "run the plan in this `FILE`")
 	cmd.Flags().BoolVar(&f.twice, "check-determinism", false, "run twice and compare the traces, including payloads and views")
@@ -116,7 +115,6 @@ func (f *runFlags) check(cmd *cobra.Command, what subject.Ref) error {
 		return fmt.Errorf("%s and --plan %s are two plans; leave one out", what.File, f.plan)
 	}
 	f.plan = cmp.Or(f.plan, what.File)
-	f.use = seedUseOf(cmd, false)
 	f.pageAsked, f.opsAsked = changed("html"), changed("history")
 	switch {
 	case changed("out") && f.out == "":
@@ -125,7 +123,7 @@ func (f *runFlags) check(cmd *cobra.Command, what subject.Ref) error {
 		return errors.New("--plan: want a file, such as failures/raft-57.yaml")
 	case f.list && f.out == "":
 		return errors.New("--list-operations changes the plan that --out writes; add --out FILE")
-	case changed("plan") && (changed("seed") || len(f.set) > 0):
+	case changed("plan") && (changed("seed") || len(f.set) > 0 || changed("shape")):
 		return fmt.Errorf("a plan already sets the seed and the parameters; edit %s, or omit --seed and --set", f.plan)
 	}
 	return nil
@@ -160,7 +158,7 @@ func (a *app) runOnce(name string, f *runFlags) error {
 			return err
 		}
 	}
-	run, d, err := execute(s, plan.Plan, f.twice)
+	run, d, err := execute(plan, f.twice)
 	if err != nil {
 		return plan.Blame(err)
 	}
@@ -187,7 +185,6 @@ func (a *app) runOnce(name string, f *runFlags) error {
 	if err := failure.SavePage(html, plan.Subject, recorded); err != nil {
 		return in("--html", err)
 	}
-	defer a.noteOtherRun(plan, run, f.use)
 	return a.deliver(plan.Label, run.Report, recorded, f.json)
 }
 
@@ -202,7 +199,7 @@ func (a *app) noteExpectation(file *subject.Plan) {
 // request is the plan that the flags ask for. A plan file is for any scenario if none is
 // named.
 func (a *app) request(name string, f *runFlags) (*subject.Plan, error) {
-	file, err := a.env.Open(a.ctx, subject.Ref{File: f.plan, Name: name, Seed: uint64(f.seed), Set: scenarios.Values(f.set)})
+	file, err := a.openRun(subject.Ref{File: f.plan, Name: name, Seed: uint64(f.seed), Drawn: f.shape == drawnShape, Set: scenarios.Values(f.set)})
 	if err != nil || f.plan == "" || name == "" || file.Scenario.Name == name {
 		return file, err
 	}
@@ -213,10 +210,10 @@ func (a *app) request(name string, f *runFlags) (*subject.Plan, error) {
 	return file, err
 }
 
-func execute(s *scenarios.Scenario, plan faults.Plan, twice bool) (*scenarios.Run, sim.Divergence, error) {
+func execute(p *subject.Plan, twice bool) (*scenarios.Run, sim.Divergence, error) {
 	if twice {
-		return runTwice(s, plan)
+		return runTwice(p)
 	}
-	run, err := s.Run(plan, scenarios.Options{})
+	run, err := p.Scenario.Run(p.Plan, scenarios.Options{Drawn: p.Drawn()})
 	return run, sim.Divergence{}, err
 }

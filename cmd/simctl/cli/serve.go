@@ -14,11 +14,9 @@ import (
 
 	"distsim/cmd/simctl/internal/loopback"
 	"distsim/cmd/simctl/internal/served"
-	"distsim/cmd/simctl/internal/subject"
 	"distsim/cmd/simctl/site"
 	"distsim/cmd/simctl/site/engine"
 	"distsim/internal/child"
-	"distsim/scenarios"
 )
 
 type serveFlags struct {
@@ -151,23 +149,12 @@ func (a *app) offerRun(cmd *cobra.Command, args []string, f *pickFlags) (*offer,
 		return nil, err
 	}
 	defer a.env.Close()
-	a.noteServedSeed(plan, f.use)
 	files, err := servedFiles(site.Content{})
 	if err != nil {
 		return nil, err
 	}
 	files["site.json"], err = folder.Prepare(plan)
 	return &offer{title: plan.Name, files: files, workerArgs: []string{dir}}, err
-}
-
-// noteServedSeed is noteOtherRun for a scenario that has not run yet. The page reports any error of its run.
-func (a *app) noteServedSeed(p *subject.Plan, use seedUse) {
-	if _, ok := scenarios.Find(a.env.Known, p.Ref().Name); !ok || !use.named {
-		return
-	}
-	if ran, err := p.Run(scenarios.Options{}); err == nil {
-		a.noteOtherRun(p, ran, use)
-	}
 }
 
 // servedFiles are the files of a site, by name, without a compiled simulator.

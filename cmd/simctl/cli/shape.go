@@ -1,14 +1,24 @@
 package cli
 
-import "fmt"
+import (
+	"fmt"
+
+	"github.com/spf13/cobra"
+)
 
 // shape is the value of --shape: where the parameters come from that --set leaves open.
 type shape string
 
 const (
 	drawnShape   shape = "drawn"   // from the seed
-	defaultShape shape = "default" // as simctl run has them
+	defaultShape shape = "default" // as the scenario has them
 )
+
+// add gives a command --shape, with the same default as all others.
+func (s *shape) add(cmd *cobra.Command) {
+	*s = drawnShape
+	cmd.Flags().Var(s, "shape", "parameters without --set: drawn (randomized for each seed but 1) or default")
+}
 
 func (s *shape) String() string { return string(*s) }
 func (s *shape) Type() string   { return "WORD" }

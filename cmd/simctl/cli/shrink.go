@@ -82,7 +82,6 @@ func (a *app) process(verb string, file *subject.Plan, f *shrinkFlags, o failure
 		return nil, err
 	}
 	o.Property, err = brokenProperty(verb, file, failed.Result, f.property)
-	a.noteOtherRun(file, failed, f.use)
 	if err != nil {
 		return nil, err
 	}

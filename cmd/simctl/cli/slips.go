@@ -105,8 +105,6 @@ func insteadOfFlag(cmd *cobra.Command, flag string, s *scenarios.Scenario) strin
 	switch {
 	case slices.ContainsFunc(s.Params, func(p scenarios.Param) bool { return p.Name == flag }):
 		return fmt.Sprintf("it is a parameter of %s, so write --set %s=VALUE", s.Name, flag)
-	case flag == "shape" && cmd.Name() == "run":
-		return fmt.Sprintf("for the run of a hunt, use '%s replay %s --seed N --shape drawn'", program, s.Name)
 	case flag == "seeds":
 		return fmt.Sprintf("it takes one --seed, and '%s hunt %s --seeds A-B' runs many", program, s.Name)
 	case faultWord.MatchString(flag) && offers(cmd, "run"):

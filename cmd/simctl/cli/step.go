@@ -37,7 +37,7 @@ func (a *app) steps(file *subject.Plan, recorded *scenarios.Run, f *replayFlags)
 		readDisplayed(file.Scenario, recorded.Result)
 	}
 	o := step.Options{Width: f.view.width, From: sim.Time(f.view.from), Colour: a.term.colour, Save: a.saveBranch, Run: func(plan faults.Plan) (*run.Result, error) {
-		again, err := file.Scenario.Run(plan, scenarios.Options{Records: true, Fields: fields, Drawn: f.shape == drawnShape})
+		again, err := file.Scenario.Run(plan, scenarios.Options{Records: true, Fields: fields, Drawn: file.Drawn()})
 		if err != nil {
 			return nil, err
 		}

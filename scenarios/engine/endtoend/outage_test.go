@@ -20,7 +20,7 @@ func TestReplayOfAnOutageAsksForTheFaultsOfAHunt(t *testing.T) {
 	if len(r.Failures) != 1 || mustRun(t, s, plan, engine.Options{Drawn: true}).Result.DrawnFaults {
 		t.Fatalf("got %+v, want a failure with an outage", r.Failures)
 	}
-	if args := r.Failures[0].Replay; !slices.Contains(args, "drawn") {
-		t.Errorf("the replay is %q, want --shape drawn", args)
+	if args := r.Failures[0].Replay; slices.Contains(args, "--shape") {
+		t.Errorf("the replay is %q, want no --shape", args)
 	}
 }

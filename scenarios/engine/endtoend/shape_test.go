@@ -87,9 +87,9 @@ func TestDrawnHunt(t *testing.T) {
 		if again := mustRun(t, s, found.Plan, engine.Options{}); again.Report.TraceHash != found.Report.TraceHash {
 			t.Errorf("drawn is %t: the plan of seed 3 makes another run", drawn)
 		}
-		want := "replay raft --seed 3 --set ops=50"
+		want := "replay raft --seed 3 --shape default --set ops=50"
 		if drawn {
-			want = "replay raft --seed 3 --shape drawn --set ops=50"
+			want = "replay raft --seed 3 --set ops=50"
 		}
 		if got := strings.Join(found.Replay, " "); got != want {
 			t.Errorf("it is repeated by %q, want %q", got, want)

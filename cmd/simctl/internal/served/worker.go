@@ -94,7 +94,7 @@ func (w *Worker) begin(p whatif.Path) (*whatif.Branch, error) {
 
 func (w *Worker) seeded(s *subject.Subject, seed uint64) (faults.Plan, error) {
 	plan, err := s.Seeded(seed, w.Ref.Set, w.Ref.Drawn)
-	if err != nil || !w.Ref.Drawn {
+	if err != nil || !w.Ref.Drawn || !s.Scenario.Randomizes(seed) {
 		return plan, err
 	}
 	drawn, err := s.Scenario.Run(plan, scenarios.Options{Drawn: true})
