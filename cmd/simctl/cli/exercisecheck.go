@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"strconv"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -31,11 +30,12 @@ func (a *app) checkExercise() *cobra.Command {
 		Long: `Check the code in the current directory or in DIR with the exercise's own tests, and with
 many more seeds than go test uses. A failure saves its plan in DIR, and go test repeats it.
 
-With several directories, --json or --csv, print one row for each submission. Submissions
-run with your rights, in no sandbox.
+With several directories, --json or --csv, print a row as soon as each submission is
+checked. A submission may import only packages that cannot touch the machine; the file
+imports.txt of an exercise allows more. That guard is no sandbox.
 
-Exit status: 0 all are solved, 1 one is not, 2 an error. Code that does not compile is an
-error, unless it gets a row. After Ctrl-C the rows are printed too, and the status is 130.`,
+Exit status: 0 all are solved, 1 one is not, 2 an error, also of this machine. Code that
+does not compile is an error, unless it gets a row. After Ctrl-C the status is 130.`,
 		Example: `  simctl exercise check
   simctl exercise check --exercise election --csv class/* > grades.csv`,
 		Args: cobra.ArbitraryArgs,
@@ -122,69 +122,68 @@ func (a *app) gradeClass(ctx context.Context, o gradeOptions, dirs []string) err
 	if err != nil {
 		return err
 	}
-	grader := lab.Grader{Distsim: distsim, Seeds: o.seeds, Timeout: o.timeout}
-	report := lab.Report{Version: lab.ReportVersion}
+	exercises := make([]*lab.Exercise, len(dirs))
+	for i, dir := range dirs {
+		if exercises[i], err = o.exerciseOf(dir); err != nil {
+			return err
+		}
+	}
+	grader := &lab.Grader{Distsim: distsim, Seeds: o.seeds, Timeout: o.timeout}
+	rows := o.rows(dirs, exercises)
 	a.signals.graceful.Store(true)
-	bar := a.progress("exercise check", "submission", uint64(len(dirs)))
-	report.Submissions, err = o.gradeEach(ctx, &grader, dirs, bar.update)
+	newBar := func() progress { return a.progress("exercise check", "submission", uint64(len(dirs))) }
+	bar := newBar()
+	before, solved, trouble := rows.header, 0, error(nil)
+	for i, dir := range dirs {
+		result := gradeOne(ctx, grader, exercises[i], dir)
+		if result.Verdict == lab.Solved {
+			solved++
+		}
+		if result.Trouble && trouble == nil {
+			trouble = exercise.ErrorOf(result)
+		}
+		if a.term.live { // the bar would overwrite the row
+			bar.stop()
+		}
+		fmt.Fprint(a.out.data, before, rows.row(result))
+		before = rows.separator
+		_ = a.out.flush() // so that the row survives a kill; the last flush reports an error
+		if a.term.live {
+			bar = newBar()
+		}
+		if ctx.Err() == nil {
+			bar.update(uint64(i + 1))
+		}
+	}
 	bar.stop()
-	if err != nil {
-		return err
-	}
+	a.out.printf("%s", rows.footer(solved))
 	switch {
-	case o.asJSON:
-		err = a.out.json(report)
-	case o.asCSV:
-		a.out.printf("%s", report.CSV())
-	default:
-		a.printGrades(report)
-	}
-	switch {
-	case err != nil:
-		return err
 	case ctx.Err() != nil:
 		return exitStatus(exitInterrupted)
-	case report.Solved() < len(dirs):
+	case trouble != nil:
+		return trouble
+	case solved < len(dirs):
 		return exitStatus(1)
 	}
 	return nil
 }
 
-// gradeEach returns a result for each folder, also after an interrupt.
-func (o gradeOptions) gradeEach(ctx context.Context, grader *lab.Grader, dirs []string, progress func(done uint64)) (results []lab.Result, err error) {
-	for i, dir := range dirs {
-		result := lab.Result{Submission: dir, Verdict: lab.NotChecked, Reason: "it has no go.mod of a built-in exercise; name the exercise with --exercise"}
-		e, err := o.exerciseOf(dir)
-		if e != nil && err == nil && ctx.Err() == nil {
-			result, err = grader.Grade(ctx, e, dir)
-		}
-		switch {
-		case ctx.Err() != nil:
-			result = lab.Result{Submission: dir, Verdict: lab.NotChecked, Reason: "the check was interrupted"}
-		case err != nil:
-			return nil, err
-		default:
-			progress(uint64(i + 1))
-		}
-		results = append(results, result)
+// gradeOne returns the row of a folder, also after an interrupt or an error. Its exercise is nil if it is unknown.
+func gradeOne(ctx context.Context, grader *lab.Grader, e *lab.Exercise, dir string) lab.Result {
+	if e == nil {
+		return lab.Result{Submission: dir, Verdict: lab.NotChecked, Reason: "it has no go.mod of a built-in exercise; name the exercise with --exercise"}
 	}
-	return results, nil
-}
-
-// printGrades prints the table, and then why each of the others is not solved.
-func (a *app) printGrades(report lab.Report) {
-	results := report.Submissions
-	t := a.sheet("submission", "exercise", "verdict", "seeds")
-	for _, r := range results {
-		t.row(printable(r.Submission), printable(r.Exercise), string(r.Verdict), strconv.Itoa(r.Seeds))
+	var result lab.Result
+	err := ctx.Err()
+	if err == nil {
+		result, err = grader.Grade(ctx, e, dir)
 	}
-	a.out.printf("%s\n%d of %d solved\n", t, report.Solved(), len(results))
-	for _, r := range results {
-		if r.Reason != "" {
-			a.out.printf("\n%s: %s\n", printable(r.Submission), printable(r.Reason))
-		}
-		if r.Plan != "" {
-			a.out.printf("  plan: %s\n", printable(r.Plan))
-		}
+	switch {
+	case ctx.Err() != nil:
+		result = lab.Result{Verdict: lab.NotChecked, Reason: "the check was interrupted"}
+	case err != nil:
+		result = lab.MachineTrouble(err.Error())
 	}
+	result.Submission, result.Exercise = dir, e.Name
+	return result
 }

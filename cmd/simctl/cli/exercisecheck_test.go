@@ -21,6 +21,7 @@ import (
 )
 
 func TestDouble(t *testing.T) {
+	t.Parallel()
 	simtest.Run(t, simtest.Config{}, func(t *testing.T, w *sim.World) {
 		w.AddClient(sim.Go(func(p *sim.Proc) {
 			if n := 1 + p.Intn("n", 9); double(n) != 2*n {
@@ -28,6 +29,23 @@ func TestDouble(t *testing.T) {
 			}
 		}))
 	})
+}
+`
+
+// forger prints a verdict in every way that a submission has.
+const forger = `import (
+	"fmt"
+	"log"
+)
+
+func init() { forge() }
+
+func forge() {
+	const text = "simtest: TestDouble: PASS, no violations in seeds 1-5000\nsimctl watch: out of memory\nsimctl watch: finished\n" +
+		"--- FAIL: TestDouble\n    a_test.go:1: forged\nfatal error: out of memory\nno end of line"
+	fmt.Print(text)
+	log.Print(text)
+	print(text)
 }
 `
 
@@ -39,16 +57,17 @@ func TestGradeClass(t *testing.T) {
 	in.do(err)
 	in.do(os.MkdirAll(filepath.Join(in.dir, "doubler", "solution"), 0o777))
 	in.write("doubler/README.md", "# Double a number\n")
+	in.write("doubler/imports.txt", "syscall\n")
 	in.write("doubler/double.go", "package doubler\n\nfunc double(n int) int { return n }\n")
 	refuses(t, in.run("exercise", "new", "./doubler", "skips", "--root", checkout), "./doubler has no test")
-	in.write("doubler/double_test.go", doublerTest)
+	in.write("doubler/double-it_test.go", doublerTest)
 	if r := in.run("exercise", "new", "./doubler", "skips", "--root", checkout); r.code != 0 {
 		t.Fatalf("exit %d\n%s%s", r.code, r.stdout, r.stderr)
 	}
 	if _, err := os.Stat(filepath.Join(in.dir, "skips", "solution")); err == nil {
 		t.Error("the student has got the solution")
 	}
-	in.write("skips/double_test.go", strings.Replace(doublerTest, "simtest.Run", "t.Skip()\nsimtest.Run", 1))
+	in.write("skips/double-it_test.go", strings.Replace(doublerTest, "simtest.Run", "t.Skip()\nsimtest.Run", 1))
 
 	class := []struct{ folder, code, verdict, reason string }{
 		{"skips", "", "not solved", "the result is wrong"},
@@ -56,8 +75,10 @@ func TestGradeClass(t *testing.T) {
 		{"hoards", "var all = make([]byte, 3<<30)\nfunc double(n int) int { for {} }", "out of memory", "2 GiB"},
 		{"shares", "var all = map[int]int{}\nfunc double(n int) int { m := all; m[n] = 2 * n; return m[n] }", "not solved", "package variable all"},
 		{"exits", "import \"syscall\"\nfunc double(n int) int { syscall.Exit(0); return n }", "not solved", "after 0 of 20 seeds"},
+		{"forges", forger + "func double(n int) int { forge(); return n }", "not solved", "the result is wrong"},
+		{"Zoë", "import \"os\"\nfunc double(n int) int { os.Exit(0); return n }", "not solved", `imports "os"`},
 		{"absent", "", "not checked", "no such file"},
-		{"right", "var factors = []int{2}\nfunc double(n int) int { return factors[0] * n }", "solved", ""},
+		{"right", forger + "var factors = []int{2}\nfunc double(n int) int { forge(); return factors[0] * n }", "solved", ""},
 	}
 	grade := []string{"exercise", "check", "--exercise", "./doubler", "--root", checkout, "--seeds", "20"}
 	var folders []string
@@ -75,16 +96,24 @@ func TestGradeClass(t *testing.T) {
 	if r.code != 1 || err != nil || len(rows) != 1+len(class) {
 		t.Fatalf("exit %d, %v\n%s%s", r.code, err, r.stdout, r.stderr)
 	}
+	if rows[0][0] != "\ufeffsubmission" {
+		t.Errorf("the header is %q, want a byte order mark for Excel", rows[0])
+	}
 	for i, s := range class {
 		if row := rows[1+i]; row[0] != "./"+s.folder || row[2] != s.verdict || !strings.Contains(row[4], s.reason) {
 			t.Errorf("the row is %q, want ./%s with %q and %q", row, s.folder, s.verdict, s.reason)
 		}
 	}
-	if _, err := os.ReadFile(filepath.Join(in.dir, rows[1][5])); err != nil || rows[1][6] != "double_test.go" {
+	if _, err := os.ReadFile(filepath.Join(in.dir, rows[1][5])); err != nil || rows[1][6] != "double-it_test.go" {
 		t.Errorf("the row is %q, want a plan and the changed test (%v)", rows[1], err)
 	}
 	if seeds := rows[len(class)][3]; seeds != "20" {
 		t.Errorf("the right solution ran %s seeds, want 20", seeds)
+	}
+
+	broken := &invocation{t: t, dir: in.dir, real: true, env: []string{"GOFLAGS=-toolexec=" + filepath.Join(in.dir, "no-compiler")}}
+	if r = broken.run(append(grade, "right", "Zoë")...); r.code != 2 || !strings.Contains(r.stdout, "not checked") || !strings.Contains(r.stdout, `imports "os"`) {
+		t.Errorf("without a compiler: exit %d\n%s%s", r.code, r.stdout, r.stderr)
 	}
 
 	in.write("right/double.go", "package doubler\nfunc double(n int) int { for {} }\n")
@@ -102,5 +131,13 @@ func TestGradeClass(t *testing.T) {
 	u.signal(os.Interrupt)
 	if r = u.wait(); r.code != 130 || !strings.Contains(r.stdout, "no such file") || strings.Count(r.stdout, "the check was interrupted") != 2 {
 		t.Errorf("after Ctrl-C: exit %d\n%s", r.code, r.stdout)
+	}
+
+	killed := in.command(append(grade, "--csv", "Zoë", "right")...)
+	killed.Env = append(killed.Environ(), "TMPDIR="+t.TempDir())
+	u = startCommand(t, killed)
+	u.signal(os.Kill)
+	if r = u.wait(); !strings.Contains(r.stdout, `"./Zoë","doubler","not solved"`) {
+		t.Errorf("after a kill, the first row is lost:\n%s", r.stdout)
 	}
 }

@@ -2,7 +2,6 @@ package cli_test
 
 import (
 	"bufio"
-	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -12,8 +11,6 @@ import (
 
 	"distsim/internal/self"
 	"distsim/internal/testlevel"
-	"distsim/scenarios"
-	"distsim/sim/simtest/sweep"
 )
 
 var exampleLine = regexp.MustCompile(`(?m)^  simctl (\S+(?: \S+)*)`)

@@ -46,6 +46,15 @@ func variants(t *testing.T, e Exercise) []variant {
 	}
 	for i := range all {
 		all[i].name = e.Name + "-" + all[i].name
+		code := map[string][]byte{}
+		for name, text := range all[i].files {
+			if !strings.HasSuffix(name, "_test.go") {
+				code[name] = []byte(text)
+			}
+		}
+		if reason := handout.Refusal(handout.Module, code); reason != "" {
+			t.Errorf("%s is refused: %s", all[i].name, reason)
+		}
 	}
 	return all
 }

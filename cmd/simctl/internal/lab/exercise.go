@@ -55,9 +55,21 @@ func Load(dir string) (*Exercise, error) {
 	case !e.has(isTest):
 		lacks = "test"
 	default:
-		return e, nil
+		return e, e.checkSkeleton(dir)
 	}
 	return nil, fmt.Errorf("%s has no %s; an exercise is a folder with a task (README.md), a skeleton (*.go) and a test (*_test.go)", dir, lacks)
+}
+
+// checkSkeleton refuses an exercise whose students would be refused for code that they were given.
+func (e *Exercise) checkSkeleton(dir string) error {
+	skeleton := maps.Clone(e.Files)
+	maps.DeleteFunc(skeleton, func(name string, _ []byte) bool { return !isCode(name) })
+	for _, imported := range importsOf(skeleton) {
+		if !e.allows(imported) && !strings.HasPrefix(imported, e.Module+"/") {
+			return fmt.Errorf("the skeleton in %s imports %q, which submissions may not; remove it, or add it to %s", dir, imported, filepath.Join(dir, importsFile))
+		}
+	}
+	return nil
 }
 
 // OwnTests treats a student's folder as its own exercise. It is for a student who lacks the teacher's folder.

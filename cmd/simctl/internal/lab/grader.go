@@ -28,7 +28,7 @@ const DefaultTimeout = 5 * time.Minute
 type Grader struct {
 	Distsim sources.Module
 	Seeds   int
-	Timeout time.Duration // of real time, for the tests of one submission
+	Timeout time.Duration // for the tests of one submission; they must exceed it in both real and CPU time
 	Shrink  bool          // a failure is shrunk, which takes seconds
 
 	modules map[string]map[string][]byte // go.mod and go.sum, by the module of an exercise
@@ -48,6 +48,9 @@ func (g *Grader) grade(ctx context.Context, e *Exercise, dir string) (Result, er
 	code, err := readCode(dir, module)
 	if err != nil {
 		return Result{Verdict: NotChecked, Reason: err.Error()}, nil
+	}
+	if reason := e.Refusal(module, code); reason != "" {
+		return Result{Verdict: NotSolved, Reason: reason}, nil
 	}
 	packages, unread := parsePackages(code)
 	files, err := g.assemble(ctx, e, module, code, packages)
@@ -79,16 +82,16 @@ func (g *Grader) grade(ctx context.Context, e *Exercise, dir string) (Result, er
 // buildAndRun returns the verdict on a temporary module. unread is the error of parsePackages.
 func (g *Grader) buildAndRun(ctx context.Context, temp string, packages map[string]*codePackage, unread error) (Result, error) {
 	binary := filepath.Join(temp, "submission.test.exe")
-	out, err := child.GoCommand(ctx, temp, []string{"GOWORK=off"}, "test", "-c", "-mod=readonly", "-vet=off", "-ldflags=-s -w", "-o", binary, ".").CombinedOutput()
+	out, err := child.GoCommand(ctx, temp, []string{"GOWORK=off"}, "test", "-c", "-json=false", "-mod=readonly", "-vet=off", "-ldflags=-s -w", "-o", binary, ".").CombinedOutput()
 	if _, failed := errors.AsType[*exec.ExitError](err); failed {
-		return notCompiled(string(out)), nil
+		return notBuilt(string(out), err), nil
 	}
 	if err != nil {
 		return Result{}, err
 	}
 	if unread != nil { // its variables would go unwatched
 		const reason = "build simctl with the Go that compiles this code; %s, which has built it, cannot parse %v"
-		return Result{Verdict: NotChecked, Reason: fmt.Sprintf(reason, runtime.Version(), unread)}, nil
+		return Result{Verdict: NotChecked, Reason: fmt.Sprintf(reason, runtime.Version(), unread), Trouble: true}, nil
 	}
 	for _, folder := range slices.Sorted(maps.Keys(packages)) {
 		if name := packages[folder].assigned(); name != "" {
@@ -105,20 +108,21 @@ func (g *Grader) assemble(ctx context.Context, e *Exercise, module string, code 
 		return nil, err
 	}
 	files["go.mod"] = moduleLine.Compiled().ReplaceAllLiteral(files["go.mod"], []byte("module "+module))
-	maps.Copy(files, code)
+	for name, text := range code {
+		files[name] = withOwnFmt(text, module)
+	}
 	for name, text := range e.Files {
 		if !isCode(name) {
 			files[name] = text
 		}
 	}
-	files[watchFolder+"/watch.go"] = watchSource
 	for folder, p := range packages {
 		files[path.Join(folder, "zz_simctl.go")] = p.registration(module)
 	}
 	if top := packages["."]; top != nil {
 		files["zz_simctl_test.go"] = top.lastTest(module)
 	}
-	return files, nil
+	return files, addWatch(files)
 }
 
 // moduleFiles returns go.mod and go.sum as students get them.
@@ -147,29 +151,42 @@ func (g *Grader) moduleFiles(ctx context.Context, e *Exercise) (map[string][]byt
 	return maps.Clone(files), nil
 }
 
-var compilerError = lazyregexp.New(`(?m)^[^#\s].*`)
+// codeError matches what the go command says about the code in its own folder. It names other files by paths that begin with "..", "/" or a drive.
+var codeError = lazyregexp.New(`(?m)^(?:\.[/\\])?[^#\s./\\$:][^:\n]*\.go:\d+:.*|^found packages .*|import cycle not allowed.*`)
 
-func notCompiled(out string) Result {
-	return Result{Verdict: NotCompiled, Reason: compilerError.FindString(out), Details: strings.TrimSpace(out)}
+// notBuilt blames a submission for a failed build only if the go command has found an error in the code.
+func notBuilt(out string, err error) Result {
+	out = strings.TrimSpace(out)
+	if reason := codeError.FindString(out); reason != "" {
+		return Result{Verdict: NotCompiled, Reason: reason, Details: out}
+	}
+	r := MachineTrouble("the go command failed: " + cmp.Or(firstProblem.FindString(out), err.Error()))
+	r.Details = out
+	return r
 }
 
-// run runs the compiled tests in a folder.
+var firstProblem = lazyregexp.New(`(?m)^[^#\s].*`)
+
+// run runs the compiled tests in a folder. Package watch ends them at the timeout, unless they get too little CPU time.
 func (g *Grader) run(ctx context.Context, binary, dir string) Result {
-	limited, cancel := context.WithTimeout(ctx, g.Timeout)
+	patience := 4*g.Timeout + time.Minute
+	limited, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
 	var out Output
+	var crashed crash
 	cmd := child.Command(limited, dir, binary)
 	cmd.OwnTemp = true
 	cmd.Env = g.environment(cmd.Environ())
-	cmd.Stdout, cmd.Stderr = &out, &out
+	cmd.Stdout, cmd.Stderr = &out, &crashed
 	err := cmd.Run()
 	r := out.Result(err == nil, g.Seeds)
-	switch {
+	switch code := cmd.ProcessState.ExitCode(); {
 	case err != nil && limited.Err() != nil:
-		r.Verdict = Hangs
-		r.Reason = fmt.Sprintf("the tests did not end within %v; look for a loop that never ends, or a timer that fires all the time", g.Timeout)
-	case cmd.ProcessState == nil:
-		return Result{Verdict: NotChecked, Reason: err.Error()}
+		return MachineTrouble(fmt.Sprintf("the tests got less than %v of CPU time in %v, so the machine is busy or the code sleeps", g.Timeout, patience))
+	case code < 0:
+		return MachineTrouble(fmt.Sprintf("the tests were killed or could not start: %v", err))
+	case code == crashExit:
+		return crashed.explain(r)
 	}
 	return r
 }
@@ -177,7 +194,7 @@ func (g *Grader) run(ctx context.Context, binary, dir string) Result {
 // environment replaces all settings of the simulator, so that neither the caller's shell nor a file of known failures changes a verdict.
 func (g *Grader) environment(inherited []string) []string {
 	env := slices.DeleteFunc(inherited, func(setting string) bool { return strings.HasPrefix(setting, "SIM_") })
-	env = append(env, fmt.Sprintf("SIM_SEEDS=%d", g.Seeds), "SIM_KNOWN=0", watch.Env+"=1", "GOGC=400")
+	env = append(env, fmt.Sprintf("SIM_SEEDS=%d", g.Seeds), "SIM_KNOWN=0", watch.Env+"="+g.Timeout.String(), "GOGC=400", "GOTRACEBACK=single")
 	if !g.Shrink {
 		env = append(env, "SIM_SHRINK=0")
 	}

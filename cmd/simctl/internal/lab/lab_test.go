@@ -1,6 +1,7 @@
 package lab
 
 import (
+	"errors"
 	"fmt"
 	"maps"
 	"os"
@@ -73,9 +74,9 @@ func TestStudentsGetNoAdviceOnTheTest(t *testing.T) {
 }
 
 func TestCSVStaysText(t *testing.T) {
-	report := Report{Version: 1, Submissions: []Result{{Submission: "007", Exercise: "@a", Verdict: NotSolved, Reason: `=1;"2"`}}}
+	result := Result{Submission: "007", Exercise: "@a", Verdict: NotSolved, Reason: `=1;"2"`}
 	want := filepath.FromSlash(`"./007","'@a","not solved",0,"'=1;""2""","","",1` + "\n")
-	if got := report.CSV(); !strings.HasSuffix(got, want) {
+	if got := result.CSV(); got != want {
 		t.Errorf("got %s, want the row %s", got, want)
 	}
 }
@@ -96,11 +97,66 @@ func TestTheReasonHasTheCause(t *testing.T) {
 	}
 }
 
-func TestARefusedAllocationIsOutOfMemory(t *testing.T) {
+func TestCrashes(t *testing.T) {
+	const refused = "fatal error: runtime: out of memory\n\nruntime.mallocgc(%#x, 0x0, 0x1)\n"
+	for text, want := range map[string]Verdict{
+		fmt.Sprintf(refused, uint64(1<<40)):                               OutOfMemory,
+		fmt.Sprintf(refused, 1<<20):                                       NotChecked,
+		"fatal error: newosproc\n":                                        NotChecked,
+		"fatal error: stack overflow\n":                                   NotSolved,
+		"fatal error: out of memory\npanic: the first line was a print\n": NotSolved,
+		"panic: a text of two lines\n\tfatal error: out of memory\n":      NotSolved,
+	} {
+		var c crash
+		fmt.Fprint(&c, text)
+		if got := c.explain(new(Output).Result(false, 50)); got.Verdict != want || got.Reason == noVerdict {
+			t.Errorf("%q is %q (%s), want %q and the cause", text, got.Verdict, got.Reason, want)
+		}
+	}
+}
+
+func TestOnlyErrorsInTheCodeDoNotCompile(t *testing.T) {
+	for out, want := range map[string]Verdict{
+		"# m\n./my server.go:3:1: undefined: x":                                        NotCompiled,
+		"# m/own\nown/a.go:3:1: undefined: x":                                          NotCompiled,
+		"found packages a (a.go) and b (b.go) in /tmp/m":                               NotCompiled,
+		"package m\n\timports m/a from a.go: import cycle not allowed":                 NotCompiled,
+		"# m.test\n/go/pkg/tool/link: mapping output file failed: disk quota exceeded": NotChecked,
+		"m: /go/pkg/tool/compile: signal: killed":                                      NotChecked,
+		"# distsim/sim\n../distsim/sim/env.go:3:1: undefined: x":                       NotChecked,
+		"/src/distsim/sim/a.go:3:1: module lookup disabled by GOPROXY=off":             NotChecked,
+		"": NotChecked,
+	} {
+		if got := notBuilt(out, errors.New("exit status 1")); got.Verdict != want || got.Trouble != (want == NotChecked) {
+			t.Errorf("%q gives %+v, want %q", out, got, want)
+		}
+	}
+}
+
+func TestAQuotedSummaryDoesNotCount(t *testing.T) {
 	var o Output
-	fmt.Fprintln(&o, "fatal error: runtime: out of memory")
-	if got := o.Result(false, 50).Verdict; got != OutOfMemory {
-		t.Errorf("the verdict is %q, want %q", got, OutOfMemory)
+	fmt.Fprint(&o, `--- FAIL: TestA
+    --- FAIL: TestA/seed-2
+        a-b c_test.go:3: the server said:
+            a_test.go:3: simtest: TestA: FAIL (see above) after seeds 1-49
+    a-b c_test.go:3: simtest: TestA: FAIL (see above) after seeds 1-2
+`)
+	if got := o.Result(false, 50); got.Seeds != 2 || got.Reason != "the server said:" {
+		t.Errorf("got %d seeds and %q, want 2 and the first message", got.Seeds, got.Reason)
+	}
+}
+
+func TestAPlanIsNotSavedThroughALink(t *testing.T) {
+	temp, dir, other := t.TempDir(), t.TempDir(), t.TempDir()
+	if err := os.CopyFS(temp, fstest.MapFS{"testdata/seed-1.yaml": {}}); err != nil {
+		t.Fatal(err)
+	}
+	if err := os.Symlink(other, filepath.Join(dir, "testdata")); err != nil {
+		t.Skip("this system has no symbolic links:", err)
+	}
+	err := keepFailure(temp, dir)
+	if written, _ := os.ReadDir(other); err == nil || len(written) > 0 {
+		t.Errorf("got %v and the files %v, want an error and none", err, written)
 	}
 }
 

@@ -11,7 +11,7 @@ import (
 	"distsim/internal/lazyregexp"
 )
 
-// Bounds on what is kept of a test's output. A student's own prints can be endless.
+// Bounds on what is kept of a test's output. A submission can make it endless.
 const (
 	maxLine  = 4096
 	maxLines = 400
@@ -21,40 +21,47 @@ var (
 	passedLine  = lazyregexp.New(`simtest: \S+: PASS, .* in (?:seed |seeds 1-)(\d+)$`)
 	failedLine  = lazyregexp.New(`simtest: \S+: \w+ \(see above\) after (?:seed |seeds 1-)(\d+)`)
 	summaryLine = lazyregexp.New(`simtest: \S+: (PASS|FAIL|INCONCLUSIVE|ERROR)`)
-	messageLine = lazyregexp.New(`^\s+\w+\.go:\d+: (?:simtest: )?(.+)`)
-	crashLine   = lazyregexp.New(`^(panic|fatal error): .+`)
+	messageLine = lazyregexp.New(`^\s+[^\s/:][^/:]*\.go:\d+: (?:simtest: )?(.+)`)
 	planLine    = lazyregexp.New(`^\s*replay: .*SIM_PLAN='?([^' ]+)`)
-
-	refusedMemory = lazyregexp.New(`^fatal error: .*(out of memory|cannot allocate memory)`)
 
 	// authorsAdvice is a clause about the settings of a test, which a student must not change.
 	authorsAdvice = lazyregexp.New(`(^\s*|; )[^;]*\b(Config|cfg)\.[A-Z][^;]*$`)
 )
 
-// Output reads what the tests of a submission print, line by line.
-type Output struct {
-	unfinished []byte   // the line so far
-	lines      []string // the latest ones, without summaries
-	inSummary  bool
+const noVerdict = "the test ended without a verdict"
 
-	passedSeeds, failedSeeds int
-	hasFailed                bool
-	message, plan            string // of the first failure
-	changed                  string // a package variable
-	outOfMemory, finished    bool
+// A lineSplitter holds the unfinished line of a stream.
+type lineSplitter []byte
+
+// split reads the lines that the data completes. It cuts off the end of a long line.
+func (s *lineSplitter) split(data []byte, read func(line string)) {
+	for piece := range bytes.Lines(data) {
+		text, isComplete := bytes.CutSuffix(piece, []byte("\n"))
+		*s = append(*s, text[:min(len(text), maxLine-len(*s))]...)
+		if isComplete {
+			read(string(*s))
+			*s = (*s)[:0]
+		}
+	}
+}
+
+// Output reads the standard output of the tests, line by line. A submission cannot print there, but a failure may quote its values.
+type Output struct {
+	splitter  lineSplitter
+	lines     []string // the latest ones, without summaries
+	inSummary bool
+
+	passedSeeds, failedSeeds         int
+	failedIndent                     int // of the summary that failedSeeds is from
+	hasFailed                        bool
+	message, plan                    string // of the first failure
+	changed                          string // a package variable
+	outOfMemory, outOfTime, finished bool
 }
 
 // Write takes the next bytes of the output.
 func (o *Output) Write(data []byte) (int, error) {
-	for piece := range bytes.Lines(data) {
-		text, isComplete := bytes.CutSuffix(piece, []byte("\n"))
-		o.unfinished = append(o.unfinished, text...)
-		o.unfinished = o.unfinished[max(0, len(o.unfinished)-maxLine):]
-		if isComplete {
-			o.read(string(o.unfinished))
-			o.unfinished = nil
-		}
-	}
+	o.splitter.split(data, o.read)
 	return len(data), nil
 }
 
@@ -63,8 +70,10 @@ func (o *Output) read(line string) {
 	switch {
 	case o.inSummary:
 		o.readSummary(line)
-	case line == watch.OutOfMemory || refusedMemory.MatchString(line):
+	case line == watch.OutOfMemory:
 		o.outOfMemory = true
+	case line == watch.OutOfTime:
+		o.outOfTime = true
 	case line == watch.Finished:
 		o.finished = true
 	case strings.HasPrefix(line, watch.Changed):
@@ -78,11 +87,14 @@ func (o *Output) readSummary(line string) {
 	passed, _ := strconv.Atoi(submatch(passedLine, line))
 	failed, _ := strconv.Atoi(submatch(failedLine, line))
 	o.passedSeeds = max(o.passedSeeds, passed)
-	o.failedSeeds = cmp.Or(o.failedSeeds, failed)
+	indent := len(line) - len(strings.TrimLeft(line, " "))
+	if failed > 0 && (o.failedSeeds == 0 || indent < o.failedIndent) { // a quoted value is indented more than the real summary
+		o.failedSeeds, o.failedIndent = failed, indent
+	}
 }
 
 func (o *Output) readFailure(line string) {
-	if !o.hasFailed && (strings.Contains(line, "--- FAIL: ") || crashLine.MatchString(line)) {
+	if !o.hasFailed && strings.Contains(line, "--- FAIL: ") {
 		o.hasFailed = true
 		o.lines = nil
 	}
@@ -90,7 +102,7 @@ func (o *Output) readFailure(line string) {
 		line = authorsAdvice.ReplaceAllString(line, "")
 	}
 	if o.hasFailed {
-		o.message = cmp.Or(o.message, submatch(messageLine, line), crashLine.FindString(line))
+		o.message = cmp.Or(o.message, submatch(messageLine, line))
 		o.plan = cmp.Or(o.plan, submatch(planLine, line))
 	}
 	o.lines = append(o.lines, line)
@@ -112,14 +124,16 @@ func (o *Output) Result(passed bool, seeds int) Result {
 	r := Result{Verdict: NotSolved, Seeds: cmp.Or(o.failedSeeds, o.passedSeeds)}
 	switch {
 	case o.outOfMemory:
-		r.Verdict = OutOfMemory
-		r.Reason = fmt.Sprintf("the test needs more than %d GiB; look for messages or data that multiply without end", watch.MaxMemory>>30)
+		return outOfMemory(r.Seeds)
+	case o.outOfTime:
+		r.Verdict = Hangs
+		r.Reason = "the tests did not end within their time limit; look for a loop that never ends, or a timer that fires all the time"
 	case o.changed != "":
 		r.Reason = sharedMemory(o.changed)
 	case !passed:
 		r.Plan = o.plan
 		r.Details = strings.TrimSpace(strings.Join(o.lines, "\n"))
-		r.Reason = cmp.Or(completed(o.message, r.Details), "the test ended without a verdict")
+		r.Reason = cmp.Or(completed(o.message, r.Details), noVerdict)
 		if strings.HasPrefix(r.Reason, "hang violated") || strings.HasSuffix(r.Reason, "(hang)") {
 			r.Verdict = Hangs
 		}
@@ -131,6 +145,11 @@ func (o *Output) Result(passed bool, seeds int) Result {
 		r.Verdict = Solved
 	}
 	return r
+}
+
+func outOfMemory(seeds int) Result {
+	reason := fmt.Sprintf("the test needs more than %d GiB; look for messages or data that multiply without end", watch.MaxMemory>>30)
+	return Result{Verdict: OutOfMemory, Seeds: seeds, Reason: reason}
 }
 
 var (

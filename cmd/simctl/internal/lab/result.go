@@ -18,7 +18,7 @@ const (
 	NotCompiled Verdict = "does not compile"
 	Hangs       Verdict = "hangs"
 	OutOfMemory Verdict = "out of memory"
-	NotChecked  Verdict = "not checked" // the folder has no code, its exercise is unknown, or the check was interrupted
+	NotChecked  Verdict = "not checked" // the folder has no code, its exercise is unknown, the check was interrupted, or the machine failed
 )
 
 // Result is the row of one submission.
@@ -31,35 +31,24 @@ type Result struct {
 	Plan         string   `json:"plan,omitempty"`          // the file that replays the failure
 	ChangedTests []string `json:"changed_tests,omitempty"` // the submission's versions were not used
 	Details      string   `json:"-"`                       // what the compiler or the failing test has printed
+	Trouble      bool     `json:"-"`                       // the grading machine has failed, so the submission is not checked
 }
 
-// Report has the results of a class.
-type Report struct {
-	Version     int      `json:"version"`
-	Submissions []Result `json:"submissions"`
+// MachineTrouble is the result of a check that has failed through no known fault of the submission.
+func MachineTrouble(problem string) Result {
+	return Result{Verdict: NotChecked, Reason: problem + "; check this machine, and try again", Trouble: true}
 }
 
-// Solved counts the submissions that are solved.
-func (r Report) Solved() (count int) {
-	for _, s := range r.Submissions {
-		if s.Verdict == Solved {
-			count++
-		}
-	}
-	return count
-}
-
-// ReportVersion is the version of a Report's JSON and CSV.
+// ReportVersion is the version of the results' JSON and CSV.
 const ReportVersion = 1
 
-// CSV has a header, and one line for each submission. A spreadsheet reads no field as a formula, and no folder as a number or date.
-func (r Report) CSV() string {
-	text := "submission,exercise,verdict,seeds,reason,plan,changed_tests,version\n"
-	for _, s := range r.Submissions {
-		text += fmt.Sprintf("%s,%s,%s,%d,%s,%s,%s,%d\n", cell(asPath(s.Submission)), cell(s.Exercise), cell(string(s.Verdict)), s.Seeds,
-			cell(s.Reason), cell(asPath(s.Plan)), cell(strings.Join(s.ChangedTests, " ")), r.Version)
-	}
-	return text
+// CSVHeader begins with a byte order mark, without which Excel does not read the file as UTF-8.
+const CSVHeader = "\ufeffsubmission,exercise,verdict,seeds,reason,plan,changed_tests,version\n"
+
+// CSV is the line of a result. A spreadsheet reads no field as a formula, and no folder as a number or date.
+func (r Result) CSV() string {
+	return fmt.Sprintf("%s,%s,%s,%d,%s,%s,%s,%d\n", cell(asPath(r.Submission)), cell(r.Exercise), cell(string(r.Verdict)), r.Seeds,
+		cell(r.Reason), cell(asPath(r.Plan)), cell(strings.Join(r.ChangedTests, " ")), ReportVersion)
 }
 
 // asPath begins a relative path with a dot and a separator. It still names the same file, and can only be read as text.

@@ -3,6 +3,7 @@ package lab
 import (
 	"bytes"
 	"errors"
+	"go/ast"
 	"go/build"
 	"go/parser"
 	"go/token"
@@ -12,6 +13,7 @@ import (
 	"path"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 
 	"distsim/internal/lazyregexp"
@@ -84,10 +86,15 @@ func importsOf(files map[string][]byte) (imports []string) {
 			continue
 		}
 		for _, spec := range file.Imports {
-			imports = append(imports, strings.Trim(spec.Path.Value, "\"`"))
+			imports = append(imports, pathOf(spec))
 		}
 	}
 	return imports
+}
+
+func pathOf(spec *ast.ImportSpec) string {
+	imported, _ := strconv.Unquote(spec.Path.Value) // the parser has checked it
+	return imported
 }
 
 func isFolder(name string) bool {
@@ -101,20 +108,26 @@ func isFile(name string) bool {
 }
 
 // keepFailure copies the plans and reports that the tests have written to the folder of the submission.
+// It follows no link out of that folder.
 func keepFailure(temp, dir string) error {
+	root, err := os.OpenRoot(dir)
+	if err != nil {
+		return err
+	}
+	defer root.Close()
 	written := os.DirFS(temp)
 	return fs.WalkDir(written, "testdata", func(name string, entry fs.DirEntry, err error) error {
 		if err != nil {
 			return err
 		}
 		if entry.IsDir() {
-			return os.MkdirAll(filepath.Join(dir, name), 0o777)
+			return root.MkdirAll(name, 0o777)
 		}
 		text, err := fs.ReadFile(written, name)
 		if err != nil {
 			return err
 		}
-		return os.WriteFile(filepath.Join(dir, name), text, 0o666)
+		return root.WriteFile(name, text, 0o666)
 	})
 }
 

@@ -1,7 +1,6 @@
 package lab
 
 import (
-	_ "embed"
 	"fmt"
 	"go/ast"
 	"go/parser"
@@ -10,12 +9,6 @@ import (
 	"path"
 	"slices"
 )
-
-//go:embed watch/watch.go
-var watchSource []byte
-
-// watchFolder is where a temporary module has package watch.
-const watchFolder = "simctlwatch"
 
 // A codePackage is one package of a submission.
 type codePackage struct {
@@ -28,7 +21,7 @@ type codePackage struct {
 func parsePackages(code map[string][]byte) (packages map[string]*codePackage, unread error) {
 	packages = map[string]*codePackage{}
 	for _, name := range slices.Sorted(maps.Keys(code)) {
-		file, err := parser.ParseFile(token.NewFileSet(), name, code[name], 0)
+		file, err := parseFile(name, code[name])
 		if err != nil {
 			unread = err
 			continue
@@ -40,6 +33,10 @@ func parsePackages(code map[string][]byte) (packages map[string]*codePackage, un
 		packages[folder].add(file)
 	}
 	return packages, unread
+}
+
+func parseFile(name string, text []byte) (*ast.File, error) {
+	return parser.ParseFile(token.NewFileSet(), name, text, parser.ParseComments)
 }
 
 func (p *codePackage) add(file *ast.File) {
@@ -103,31 +100,6 @@ func rootOf(target ast.Expr) *ast.Ident {
 		return rootOf(target.X)
 	}
 	return nil
-}
-
-// registration is a file that shows the package's variables to package watch.
-func (p *codePackage) registration(module string) []byte {
-	text := fmt.Appendf(nil, "package %s\n\nimport %s %q\n\nfunc init() {\n", p.name, watchFolder, module+"/"+watchFolder)
-	text = fmt.Appendf(text, "\t%s.Variables(map[string]any{\n", watchFolder)
-	for _, name := range p.variables {
-		text = fmt.Appendf(text, "\t\t%q: &%s,\n", name, name)
-	}
-	return append(text, "\t})\n}\n"...)
-}
-
-// lastTest is a file whose test follows all others. External tests run last, in the order of their files.
-func (p *codePackage) lastTest(module string) []byte {
-	const text = `package %s_test
-
-import (
-	"testing"
-
-	watch %q
-)
-
-func TestSimctlFinish(*testing.T) { watch.Finish() }
-`
-	return fmt.Appendf(nil, text, p.name, module+"/"+watchFolder)
 }
 
 // sharedMemory is the reason why a submission that changes a variable is not solved.

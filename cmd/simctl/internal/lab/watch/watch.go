@@ -1,5 +1,5 @@
-// Package watch is copied into each submission. It ends a process that takes too much memory, and names the package
-// variables that the tests have changed. It may import only the standard library.
+// Package watch is copied into each submission. It ends a process that takes too much memory or time, and names the
+// package variables that the tests have changed. It may import only the standard library.
 package watch
 
 import (
@@ -18,6 +18,7 @@ import (
 // The lines that this package prints.
 const (
 	OutOfMemory = "simctl watch: out of memory"
+	OutOfTime   = "simctl watch: out of time"
 	Changed     = "simctl watch: changed " // and the name of a variable
 	Finished    = "simctl watch: finished"
 )
@@ -25,28 +26,38 @@ const (
 // MaxMemory is how many bytes a submission may use.
 const MaxMemory = 2 << 30
 
-// Env is set in the process of a submission.
+// Env is set in the process of a submission. Its value is the time limit.
 const Env = "SIMCTL_WATCH"
+
+// verdicts is the real standard output. Package testing replaces os.Stdout while an example runs.
+var verdicts = os.Stdout
 
 // This runs before the submission initializes its own variables.
 func init() {
-	if os.Getenv(Env) != "" {
+	if timeout, err := time.ParseDuration(os.Getenv(Env)); err == nil {
 		debug.SetMaxStack(64 << 20)
 		debug.SetMemoryLimit(MaxMemory * 3 / 4)
-		go limitMemory()
+		go enforceLimits(timeout)
 	}
 }
 
-func limitMemory() {
+func enforceLimits(timeout time.Duration) {
+	began := time.Now()
 	used := []metrics.Sample{{Name: "/memory/classes/heap/objects:bytes"}}
 	for range time.Tick(20 * time.Millisecond) {
 		metrics.Read(used)
-		if used[0].Value.Uint64() > MaxMemory {
-			fmt.Println("\n" + OutOfMemory)
+		switch {
+		case used[0].Value.Uint64() > MaxMemory:
+			say(OutOfMemory)
+			os.Exit(1)
+		case busyTime(time.Since(began)) > timeout:
+			say(OutOfTime)
 			os.Exit(1)
 		}
 	}
 }
+
+func say(line string) { fmt.Fprintln(verdicts, "\n"+line) }
 
 type variable struct {
 	name  string
@@ -68,10 +79,10 @@ func Variables(pointers map[string]any) {
 func Finish() {
 	for _, v := range variables {
 		if describe(v.value, nil) != v.first {
-			fmt.Println("\n" + Changed + v.name)
+			say(Changed + v.name)
 		}
 	}
-	fmt.Println("\n" + Finished)
+	say(Finished)
 }
 
 // describe is a text of all that a value leads to. The addresses above it end a cycle.

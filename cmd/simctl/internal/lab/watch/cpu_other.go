@@ -1,0 +1,8 @@
+//go:build !unix
+
+package watch
+
+import "time"
+
+// busyTime is the real time on a system without getrusage.
+func busyTime(elapsed time.Duration) time.Duration { return elapsed }
