@@ -15,7 +15,7 @@ const crashExit = 2
 var (
 	crashLine       = lazyregexp.New(`(panic|fatal error): .+`)
 	refusedResource = lazyregexp.New(`^fatal error: .*(memory|newosproc)`)
-	allocationLine  = lazyregexp.New(`^runtime\.mallocgc\w*\(0x([0-9a-f]+)`)
+	allocationLine  = lazyregexp.New(`^runtime\.(?:mallocgc\(|\S+\.allocLarge\(\S+ )0x([0-9a-f]+),`) // not an argument with "?", which may be stale
 )
 
 // A crash is the last report of the Go runtime on standard error. A submission prints there too, so

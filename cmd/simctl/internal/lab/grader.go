@@ -152,7 +152,7 @@ func (g *Grader) moduleFiles(ctx context.Context, e *Exercise) (map[string][]byt
 }
 
 // codeError matches what the go command says about the code in its own folder. It names other files by paths that begin with "..", "/" or a drive.
-var codeError = lazyregexp.New(`(?m)^(?:\.[/\\])?[^#\s./\\$:][^:\n]*\.go:\d+:.*|^found packages .*|import cycle not allowed.*`)
+var codeError = lazyregexp.New(`(?m)^(?:\.[/\\])?[^#\s./\\$:][^:\n]*\.go:\d+:.*|^found packages .*|ambiguous import: .*|import cycle not allowed.*`)
 
 // notBuilt blames a submission for a failed build only if the go command has found an error in the code.
 func notBuilt(out string, err error) Result {

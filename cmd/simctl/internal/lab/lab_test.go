@@ -98,7 +98,7 @@ func TestTheReasonHasTheCause(t *testing.T) {
 }
 
 func TestCrashes(t *testing.T) {
-	const refused = "fatal error: runtime: out of memory\n\nruntime.mallocgc(%#x, 0x0, 0x1)\n"
+	const refused = "fatal error: runtime: out of memory\n\nruntime.mallocgcLarge(0x3345?, 0x0, 0x1)\nruntime.mallocgc(%#x, 0x0, 0x1)\n"
 	for text, want := range map[string]Verdict{
 		fmt.Sprintf(refused, uint64(1<<40)):                               OutOfMemory,
 		fmt.Sprintf(refused, 1<<20):                                       NotChecked,
@@ -122,6 +122,7 @@ func TestOnlyErrorsInTheCodeDoNotCompile(t *testing.T) {
 		"found packages a (a.go) and b (b.go) in /tmp/m":                               NotCompiled,
 		"package m\n\timports m/a from a.go: import cycle not allowed":                 NotCompiled,
 		"# m.test\n/go/pkg/tool/link: mapping output file failed: disk quota exceeded": NotChecked,
+		"ambiguous import: found package os in multiple modules:":                      NotCompiled,
 		"m: /go/pkg/tool/compile: signal: killed":                                      NotChecked,
 		"# distsim/sim\n../distsim/sim/env.go:3:1: undefined: x":                       NotChecked,
 		"/src/distsim/sim/a.go:3:1: module lookup disabled by GOPROXY=off":             NotChecked,
