@@ -22,7 +22,7 @@ type Protocol struct {
 	// tolerates, and its scripted faults if it has any.
 	Faults []faults.Kind
 
-	// Bug names a deliberate bug to enable. It must be one of the scenario's own weakenings, which simctl weaken lists.
+	// Bug names a deliberate bug to enable. It must be one of the scenario's own weakenings, which simctl list NAME shows.
 	// Empty means no bug.
 	Bug string
 }

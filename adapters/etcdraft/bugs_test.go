@@ -28,7 +28,7 @@ func readBugs(t *testing.T) (string, []*zoo.Patch) {
 	return dir, patches
 }
 
-// A hunt from seed 1 finds each bug, and nothing without it, as in `go run . bugs --bases 1`.
+// A hunt from seed 1 finds each bug, and nothing without it, as in `go run . bugs --all --bases 1`.
 // The gate hunts only the bug that needs just one node.
 func TestSweepBugsAreFound(t *testing.T) {
 	sweep.Only(t)

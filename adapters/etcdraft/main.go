@@ -6,7 +6,7 @@
 // and with bugs to put into the library. They are patches in testdata/zoo, hunted as
 // `simctl zoo` does:
 //
-//	go run . bugs [NAME|NUMBER]…
+//	go run . bugs [--all | NAME|NUMBER…]
 package main
 
 import (

@@ -64,7 +64,7 @@ func Create(create func() (path string, err error)) (string, error) {
 
 // TempDir makes a temporary folder. It is in GOTMPDIR if that is set, as programs may not be allowed to run elsewhere.
 func TempDir() (string, error) {
-	parent, err := filepath.Abs(cmp.Or(os.Getenv("GOTMPDIR"), configuredTemp(), os.TempDir()))
+	parent, err := filepath.Abs(cmp.Or(os.Getenv("GOTMPDIR"), configured("GOTMPDIR"), os.TempDir()))
 	if err != nil {
 		return "", err
 	}
@@ -82,13 +82,13 @@ func IsTemp(path string) bool {
 	return owned.paths[path]
 }
 
-// configuredTemp is the GOTMPDIR that go env -w has set.
-func configuredTemp() string {
+// configured is the value that go env -w has set for a variable.
+func configured(variable string) string {
 	config, _ := os.UserConfigDir()
 	settings, _ := os.ReadFile(cmp.Or(os.Getenv("GOENV"), filepath.Join(config, "go", "env"))) // it need not exist
 	for line := range strings.Lines(string(settings)) {
-		if dir, ok := strings.CutPrefix(line, "GOTMPDIR="); ok {
-			return strings.TrimSpace(dir)
+		if value, ok := strings.CutPrefix(line, variable+"="); ok {
+			return strings.TrimSpace(value)
 		}
 	}
 	return ""

@@ -35,7 +35,7 @@ func Command(ctx context.Context, dir, program string, args ...string) *Cmd {
 // GoCommand is the go command, with more environment variables.
 func GoCommand(ctx context.Context, dir string, env []string, args ...string) *Cmd {
 	c := Command(ctx, dir, "go", args...)
-	c.Env, c.OwnTemp = append(c.Environ(), env...), true
+	c.Env, c.OwnTemp = WithoutJSON(append(c.Environ(), env...)), true
 	if errors.Is(c.Err, exec.ErrNotFound) {
 		c.Err = fmt.Errorf("there is no go command in PATH; install Go (https://go.dev/dl) or set PATH: %w", exec.ErrNotFound)
 	}

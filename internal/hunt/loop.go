@@ -17,6 +17,7 @@ type Loop[T any] struct {
 
 	From, To uint64 // inclusive
 	Step     uint64 // from one seed to the next; 0: 1
+	Gaps     Gaps   // not with a Step
 	Workers  int
 	Owed     func() bool // reports whether From runs although the context has ended; may be nil
 
@@ -99,7 +100,7 @@ func (l *Loop[T]) take(ctx context.Context) (seed uint64, ok bool) {
 	}
 	seed = l.next
 	l.over = l.To-seed < l.Step // next may wrap around
-	l.next += l.Step
+	l.next = l.Gaps.Skip(seed + l.Step)
 	l.running[seed] = true
 	return seed, true
 }
@@ -126,7 +127,7 @@ func (l *Loop[T]) done(seed uint64, result T, err error) {
 		if !l.Enter(l.due, result) {
 			l.To = l.due
 		}
-		l.due += l.Step
+		l.due = l.Gaps.Skip(l.due + l.Step)
 	}
 	if l.Enough != nil && l.due != due && !l.over {
 		l.over = l.Enough()

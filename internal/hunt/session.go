@@ -21,6 +21,7 @@ type Settings struct {
 
 	From, To uint64 // the seeds, inclusive; From is in the shard, and there are none if it is above To
 	Shard    Shard
+	Gaps     Gaps   // not with a Shard
 	Batch    uint64 // the seeds in one job; 0: all
 	Drawn    bool   // rapid or the fuzzer brings plans in place of the seeds
 
@@ -132,7 +133,7 @@ func (s *Session) seedJobs(yield func(Job) bool) bool {
 			end = next + min(s.Batch-1, last-next)
 			s.offered = end + 1
 		}
-		if !yield(Job{Kind: Seeds, From: s.From + next*step, To: s.From + end*step}) {
+		if !yield(Job{Kind: Seeds, From: s.Gaps.At(s.From, next*step), To: s.Gaps.At(s.From, end*step)}) {
 			return false
 		}
 		if s.RepeatIsDue() && !yield(Job{Kind: Repeat}) {
@@ -145,7 +146,7 @@ func (s *Session) seedJobs(yield func(Job) bool) bool {
 }
 
 // index is the place of a seed among those of the hunt, from 0.
-func (s *Session) index(seed uint64) uint64 { return (seed - s.From) / s.Shard.Step() }
+func (s *Session) index(seed uint64) uint64 { return s.Gaps.Index(s.From, seed) / s.Shard.Step() }
 
 func (s *Session) rerunJobs(yield func(Job) bool) {
 	left := s.Reruns

@@ -104,6 +104,7 @@ type Options struct {
 
 	Known Known // with what their plans have shown; the hunt counts in a copy
 
+	Gaps       Gaps // in the seeds; not with a Shard or a crew
 	Shard      Shard
 	OnlyMatrix bool // a test with a fault matrix runs the seeds of that, in place of the default ones and their budget
 

@@ -141,7 +141,7 @@ func (h *Hunt) sweep(ctx context.Context) (*HuntReport, error) {
 	rep.listCauses()
 	rep.Covered = "none"
 	if rep.Ran > 0 {
-		rep.Covered = covered(h.From, h.From+rep.Ran-1)
+		rep.Covered = h.Simctl.Gaps.Text(h.From, h.Simctl.Gaps.At(h.From, rep.Ran-1))
 	}
 	if shard := h.Simctl.Shard; shard.IsValid() {
 		rep.Shards = hunt.ShardRuns{{Shard: shard, From: h.From, Ran: rep.Ran, Expects: rep.promise == SometimesFails}}
@@ -207,7 +207,8 @@ func (c *chase) knownWitnesses(seed uint64) *witness.Record {
 	if first <= c.hunt.Simctl.Shard.Step() {
 		first = 1
 	}
-	if !witness.Examines(first, seed) && !c.hunt.deciding {
+	place := c.hunt.From + c.hunt.Simctl.Gaps.Index(c.hunt.From, seed)
+	if !witness.Examines(first, place) && !c.hunt.deciding {
 		return nil
 	}
 	c.loop.Lock()

@@ -55,7 +55,7 @@ func (h *Hunt) newChase() *chase {
 
 func (h *Hunt) settings() hunt.Settings {
 	o := &h.Simctl
-	s := hunt.Settings{Tried: o.Plans, From: h.From, To: h.To, Shard: o.Shard, KeepGoing: h.Keep, Repeat: h.Scenario.test().Traits().Repeat}
+	s := hunt.Settings{Tried: o.Plans, From: h.From, To: h.To, Shard: o.Shard, Gaps: o.Gaps, KeepGoing: h.Keep, Repeat: h.Scenario.test().Traits().Repeat}
 	s.Known = o.Known.Named(h.Known)
 	s.Limits = hunt.Limits{CPU: o.CPU, Prepared: o.Prepared, Workers: max(h.Workers, runtime.NumCPU())} // all of this process is the hunt's
 	switch {
@@ -119,7 +119,7 @@ func (c *chase) runHere(ctx context.Context, job hunt.Job) {
 		}
 	})
 	h, l := c.hunt, &c.loop
-	l.Step = h.Simctl.Shard.Step()
+	l.Step, l.Gaps = h.Simctl.Shard.Step(), h.Simctl.Gaps
 	l.From, l.To, l.Workers = job.From, job.To, h.Workers
 	l.Worker, l.Enter, l.Enough = c.worker, c.enter, c.session.Enough
 	if h.hasMatrix() {

@@ -263,5 +263,3 @@ func hex16(h uint64) string { return fmt.Sprintf("%016x", h) }
 
 // Duration is how long the run took in virtual time.
 func (r *Report) Duration() time.Duration { return time.Duration(r.VirtualNS) }
-
-func covered(from, to uint64) string { return fmt.Sprintf("%d-%d", from, to) }

@@ -78,9 +78,9 @@ func (h *Hunt) Prepare(ctx context.Context, label string, o hunt.Options) (*Hunt
 	return nil, nil
 }
 
-// forecast says what the seeds of a test will cost.
+// forecast says what a range of seeds of a test will cost.
 func (h *Hunt) forecast() {
-	if h.baseline != nil && h.Resume == nil && h.From <= h.To {
+	if h.baseline != nil && h.Resume == nil && h.From <= h.To && h.Simctl.Gaps == nil {
 		h.Simctl.Notef("%s", h.baseline.Cost.Forecast(hunt.Scope{CPU: h.Simctl.CPU, For: h.For, Seeds: h.To - h.From + 1, Workers: h.Workers, From: h.From, Shard: h.Simctl.Shard, Prepared: h.Simctl.Prepared}))
 	}
 }

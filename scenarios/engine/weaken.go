@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"distsim/faults"
+	"distsim/internal/hunt"
 	"distsim/sim/run"
 	"distsim/sim/run/weaken"
 )
@@ -73,9 +74,10 @@ func (s *Scenario) without(x Weakening, params []faults.Param) (weaken.Weakening
 type Weaken struct {
 	Scenario *Scenario
 	Params   []Value
-	Only     []string // the names of weakenings; nil: all
-	From, To uint64   // inclusive
-	Workers  int      // worlds that run at once
+	Only     []string  // the names of weakenings; nil: all
+	From, To uint64    // inclusive
+	Gaps     hunt.Gaps // between them; it is not part of the API
+	Workers  int       // worlds that run at once
 	Progress func(seeds uint64)
 }
 
@@ -103,6 +105,6 @@ func (w *Weaken) run(ctx context.Context, given []faults.Param) (*weaken.Report,
 		return nil, err
 	}
 	t := weaken.Test{Scenario: w.Scenario.Name, System: system, Params: params, Options: run.Options{Budget: w.Scenario.Budget, Hang: w.Scenario.Hang}, Weakenings: all,
-		From: w.From, To: w.To, Workers: cmp.Or(w.Workers, 1), Progress: w.Progress}
+		From: w.From, To: w.To, Gaps: w.Gaps, Workers: cmp.Or(w.Workers, 1), Progress: w.Progress}
 	return t.Run(ctx)
 }

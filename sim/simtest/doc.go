@@ -64,7 +64,7 @@
 // # Environment variables
 //
 //	SIM_SEED=7       run only this seed, and no saved plans
-//	SIM_SEEDS=1-500  run the saved plans and these seeds (500 means 1-500)
+//	SIM_SEEDS=1-500  run the saved plans and these seeds (500 means 1-500; a list is 8,9,19-20)
 //	SIM_TIME=10m     run seeds for this long, from 1 or from the start of SIM_SEEDS
 //	SIM_CPU_TIME=10m the same in CPU time
 //	SIM_SHARD=2/4    run every 4th seed, beginning with seed 2

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"os"
 	"strconv"
-	"strings"
 	"time"
 
 	"distsim/internal/guests/checkpoints"
@@ -16,6 +15,7 @@ type order struct {
 	plan     string        // SIM_PLAN: replay this file and nothing else
 	breakAt  uint64        // SIM_BREAK: the record of that plan at which to stop in a debugger; 0: none
 	from, to uint64        // the seeds, both inclusive
+	gaps     hunt.Gaps     // of a list in SIM_SEEDS
 	chosen   bool          // SIM_SEED or SIM_SEEDS: those seeds and no others
 	only     bool          // SIM_SEED or SIM_NO_FAULTS: no saved plans either
 	keepOn   time.Duration // SIM_TIME: how long to try seeds; 0: until all are tried
@@ -79,8 +79,8 @@ func fromEnvironment(getenv func(string) string, seeds int) (order, error) {
 		o.to = o.from
 		err = named("SIM_SEED", seed, "a number such as 7", err)
 	case span != "":
-		o.from, o.to, err = parseSeeds(span)
-		err = named("SIM_SEEDS", span, "a range such as 1-500, or a count, such as 500", err)
+		o.from, o.to, o.gaps, err = hunt.ParseSeeds(span)
+		err = named("SIM_SEEDS", span, hunt.SeedForms, err)
 	}
 	if err == nil && keepOn != "" {
 		o.keepOn, err = parseTime(keepOn)
@@ -104,6 +104,9 @@ func (o *order) keepToShard(text string) error {
 	if err := o.shard.Set(text); err != nil {
 		return fmt.Errorf("SIM_SHARD=%s: %w", text, err)
 	}
+	if o.gaps != nil {
+		return fmt.Errorf("SIM_SHARD=%s splits a range of seeds, but SIM_SEEDS is a list: unset one", text)
+	}
 	first := o.shard.First(o.from)
 	if first < o.from || first > o.to && o.chosen {
 		return fmt.Errorf("SIM_SHARD=%s has none of seeds %d-%d; name more seeds, or use fewer shards", text, o.from, o.to)
@@ -111,6 +114,9 @@ func (o *order) keepToShard(text string) error {
 	o.unsharded, o.from = o.from, first
 	return nil
 }
+
+// index is the place of a seed among those of the order, from 0.
+func (o order) index(seed uint64) uint64 { return o.gaps.Index(o.from, seed) / o.shard.Step() }
 
 // isTimed reports whether the environment sets a limit of time.
 func (o order) isTimed() bool { return o.keepOn > 0 || o.cpuTime > 0 }
@@ -151,27 +157,6 @@ func parseSwitch(variable string, getenv func(string) string) (*bool, error) {
 		return nil, fmt.Errorf("%s=%s: want 1 or 0", variable, value)
 	}
 	return &on, nil
-}
-
-// parseSeeds reads A-B, or a count N that means 1-N.
-func parseSeeds(s string) (from, to uint64, err error) {
-	a, b, isRange := strings.Cut(s, "-")
-	if !isRange {
-		a, b = "1", s
-	}
-	if from, err = number(a); err != nil {
-		return 0, 0, err
-	}
-	if to, err = number(b); err != nil {
-		return 0, 0, err
-	}
-	switch {
-	case isRange && from > to:
-		return 0, 0, fmt.Errorf("the range ends before it begins")
-	case !isRange && to == 0:
-		return 0, 0, fmt.Errorf("the number of seeds must be positive")
-	}
-	return from, to, nil
 }
 
 // number reads a seed.

@@ -1,9 +1,12 @@
 package simtest
 
 import (
+	"reflect"
 	"strings"
 	"testing"
 	"time"
+
+	"distsim/internal/hunt"
 )
 
 func TestEnvironment(t *testing.T) {
@@ -17,6 +20,7 @@ func TestEnvironment(t *testing.T) {
 		{"SIM_SEED=0", order{chosen: true, only: true}},
 		{"SIM_SEEDS=5", order{from: 1, to: 5, chosen: true}},
 		{"SIM_SEEDS=5-5", order{from: 5, to: 5, chosen: true}},
+		{"SIM_SEEDS=8,9,19-20", order{from: 8, to: 20, gaps: hunt.Gaps{{From: 10, To: 18}}, chosen: true}},
 		{"SIM_SEEDS=0-9", order{from: 0, to: 9, chosen: true}},
 		{"SIM_SEEDS=1-18446744073709551615", order{from: 1, to: all, chosen: true}},
 		{"SIM_TIME=90s", order{from: 1, to: all, keepOn: 90 * time.Second}},
@@ -30,7 +34,7 @@ func TestEnvironment(t *testing.T) {
 			c.want.shrink = defaultShrink
 		}
 		got, err := fromEnvironment(environ(c.env), 20)
-		if err != nil || got != c.want {
+		if err != nil || !reflect.DeepEqual(got, c.want) {
 			t.Errorf("with %q: got %+v, %v, want %+v", c.env, got, err, c.want)
 		}
 	}
@@ -40,11 +44,12 @@ func TestEnvironmentErrors(t *testing.T) {
 	for env, want := range map[string]string{
 		"SIM_SEED=x":                     `SIM_SEED=x: want a number such as 7: "x" is not a whole number`,
 		"SIM_SEED=-1":                    `SIM_SEED=-1: want a number`,
-		"SIM_SEEDS=0":                    "SIM_SEEDS=0: want a range such as 1-500, or a count, such as 500: the number of seeds must be positive",
-		"SIM_SEEDS=9-3":                  "the range ends before it begins",
-		"SIM_SEEDS=1-":                   `"" is not a whole number`,
-		"SIM_SEEDS=1-2-3":                `"2-3" is not a whole number`,
-		"SIM_SEEDS=1e3":                  `"1e3" is not a whole number`,
+		"SIM_SEEDS=0":                    "SIM_SEEDS=0: want a count such as 500, a range such as 1-500, or a list such as 8,9,19-20: the number of seeds must be positive",
+		"SIM_SEEDS=9-3":                  "the range is empty",
+		"SIM_SEEDS=1,3 SIM_SHARD=1/2":    "SIM_SEEDS is a list",
+		"SIM_SEEDS=1-":                   "a seed is missing",
+		"SIM_SEEDS=1-2-3":                `"2-3" is not a seed`,
+		"SIM_SEEDS=1e3":                  `"1e3" is not a seed`,
 		"SIM_TIME=5":                     `SIM_TIME=5: want a duration such as 30s or 10m: "5" is not a duration`,
 		"SIM_TIME=-5s":                   "the duration must be positive",
 		"SIM_SEED=1 SIM_SEEDS=2":         "SIM_SEED and SIM_SEEDS are both set",
@@ -54,7 +59,7 @@ func TestEnvironmentErrors(t *testing.T) {
 		"SIM_BREAK=5":                    "SIM_BREAK=5 needs SIM_PLAN",
 		"SIM_PLAN=x SIM_BREAK=0":         "SIM_BREAK=0: want a record number such as 126",
 		"SIM_SHRINK=off":                 "SIM_SHRINK=off: want 0, or a duration such as 30s",
-		"SIM_SEEDS=18446744073709551616": "is not a whole number",
+		"SIM_SEEDS=18446744073709551616": "is too large",
 	} {
 		_, err := fromEnvironment(environ(env), 20)
 		if err == nil || !strings.Contains(err.Error(), want) {

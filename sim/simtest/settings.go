@@ -29,7 +29,7 @@ func (r *runner) settings(t testing.TB) hunt.Settings {
 	o := r.order
 	s := hunt.Settings{
 		Known: r.readKnown(t), SkipsOriginals: true,
-		From: o.from, To: o.to, Shard: o.shard, Batch: 1,
+		From: o.from, To: o.to, Gaps: o.gaps, Shard: o.shard, Batch: 1,
 		KeepGoing: *cmp.Or(o.keepGoing, &r.cfg.KeepGoing), FailsUndecided: true, Reruns: causesReported,
 		Repeat: r.repeatRule(r.draw != nil), Limits: r.limits(testDeadline(t)),
 	}
@@ -88,7 +88,7 @@ func (r *runner) repeatRule(drawn bool) (rule hunt.RepeatRule) {
 	rule.Count = uint64(cmp.Or(n, hunt.RepeatedSeeds))
 	rule.Cheapest = n == 0 || r.cfg.repeatsByDefault
 	if !drawn {
-		rule.Count = 1 + min(rule.Count-1, (o.to-o.from)/o.shard.Step())
+		rule.Count = 1 + min(rule.Count-1, o.index(o.to))
 		rule.GuestsOnly = n == 0 || o.from == o.to
 	}
 	rule.After = rule.Count

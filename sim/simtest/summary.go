@@ -45,14 +45,14 @@ func (r *runner) runs() (text string) {
 		return count(r.seen.coverage.Runs, "plan")
 	case ran == 0 && len(r.hunt.Tried) > 0:
 		return count(len(r.hunt.Tried), "saved plan")
-	case ran < 1+(r.last-o.from)/o.shard.Step():
+	case ran < 1+o.index(r.last):
 		text = count(int(ran), "seed")
 	case r.last == o.from:
 		text = fmt.Sprintf("seed %d", r.last)
 	case o.shard.IsValid():
 		text = fmt.Sprintf("shard %v of seeds %d-%d", o.shard, o.from, r.last)
 	default:
-		text = fmt.Sprintf("seeds %d-%d", o.from, r.last)
+		text = "seeds " + o.gaps.Text(o.from, r.last)
 	}
 	if r.order.noFaults {
 		text += " without faults"
@@ -69,7 +69,7 @@ func (r *runner) sum(t *testing.T) {
 	}
 	offered := started
 	if !r.hunt.Drawn {
-		offered = 1 + (r.last-o.from)/o.shard.Step()
+		offered = 1 + o.index(r.last)
 	}
 	r.noteEnding(t)
 	r.hunt.AddDoubts(&r.seen.coverage)
@@ -139,7 +139,7 @@ func (r *runner) noteEnding(t testing.TB) {
 	case limits.CPU.Time > 0 || limits.For > 0 || r.hunt.Drawn || len(r.hunt.Groups.All) > 0:
 		r.seen.StoppedBy = "stopped in time for go test's -timeout"
 	default:
-		errorf(t, "simtest: go test's timeout leaves no time for all of seeds %d-%d; raise its -timeout flag, or run fewer seeds", r.order.from, r.order.to)
+		errorf(t, "simtest: go test's timeout leaves no time for all of seeds %s; raise its -timeout flag, or run fewer seeds", r.order.gaps.Text(r.order.from, r.order.to))
 	}
 	for i := range r.seen.coverage.Demands {
 		if d := &r.seen.coverage.Demands[i]; why == hunt.BudgetSpent && limits.CPU.Default && d.Enough == standardSeeds {

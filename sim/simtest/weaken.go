@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"distsim/faults"
+	"distsim/internal/hunt"
 	"distsim/sim"
 	"distsim/sim/run"
 	"distsim/sim/run/weaken"
@@ -70,7 +71,7 @@ func Weaken(t *testing.T, cfg Config, build func(w *sim.World), own ...Weakening
 		ctx, cancel = context.WithTimeout(ctx, o.keepOn)
 		defer cancel()
 	}
-	test.Scenario, test.From, test.To = t.Name(), o.from, o.to
+	test.Scenario, test.From, test.To, test.Gaps = t.Name(), o.from, o.to, o.gaps
 	if o.shard.Count > 0 {
 		test.From = o.unsharded
 	}
@@ -79,11 +80,11 @@ func Weaken(t *testing.T, cfg Config, build func(w *sim.World), own ...Weakening
 	}
 	if seeds := uint64(r.cfg.Seeds); test.From != 1 || out.Report.Ran < seeds {
 		out.unhurried = sync.OnceValues(func() (*weaken.Report, error) {
-			test.From, test.To = 1, seeds
+			test.From, test.To, test.Gaps = 1, seeds, nil
 			return test.Run(context.Background())
 		})
 	}
-	tell(t, out.Report)
+	tell(t, out.Report, o.gaps)
 	return out
 }
 
@@ -124,12 +125,12 @@ func (c resolved) weakened(build func(w *sim.World), own []Weakening) (*weaken.T
 }
 
 // tell logs the table, and says what nobody noticed also without -v.
-func tell(t *testing.T, r *weaken.Report) {
+func tell(t *testing.T, r *weaken.Report, gaps hunt.Gaps) {
 	t.Helper()
 	if r.Control.Noticed > 0 {
 		errorf(t, "simtest: seed %d violates %s with no assumption removed; use simtest.Run to debug it", *r.Control.First, r.Control.By[0].Name)
 	}
-	logf(t, "simtest: assumptions removed one at a time, seeds %d-%d:\n%s", r.From, r.From+r.Ran-1, r.Text())
+	logf(t, "simtest: assumptions removed one at a time, seeds %s:\n%s", gaps.Text(r.From, gaps.At(r.From, r.Ran-1)), r.Text())
 	if lost := r.Unnoticed(); len(lost) > 0 && !testing.Verbose() {
 		say(t, fmt.Sprintf("simtest: %s: no run detects %s (go test -v shows more)\n", t.Name(), strings.Join(namesOf(lost), ", ")))
 	}

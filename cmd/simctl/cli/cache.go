@@ -35,6 +35,8 @@ SIM_CHECKPOINTS=8GiB sets its limit, and SIM_CHECKPOINTS=off turns it off.
 Unpacked container images have a folder of their own, which is cleared too.
 
 Exit status: 0 success, 2 error.`,
+		Example: `  simctl cache
+  simctl cache --clear`,
 		Args: maximumArgs(0),
 		RunE: func(*cobra.Command, []string) error {
 			d, err := describeCache(clears)

@@ -51,7 +51,7 @@ func TestCasesLeaveAPlan(t *testing.T) {
 	if r := in.run("run", "thorough", "--out", "case.yaml"); r.code != 0 {
 		t.Fatalf("exit %d\n%s%s", r.code, r.stdout, r.stderr)
 	}
-	if r := in.run("replay", "case.yaml"); r.code != 0 || !strings.Contains(r.stdout, "VIOLATED never-again") {
+	if r := in.run("replay", "case.yaml", "--trace"); r.code != 0 || !strings.Contains(r.stdout, "VIOLATED never-again") {
 		t.Errorf("replay: exit %d\n%s%s", r.code, r.stdout, r.stderr)
 	}
 	if r := in.run("run", "thorough", "--plan", "case.yaml"); r.code != 0 || !strings.Contains(r.stdout, "thorough, seed 1: FAIL (expected)") {

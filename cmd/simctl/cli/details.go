@@ -22,6 +22,13 @@ func (a *app) showDetails(s *scenarios.Scenario) {
 		}
 		a.out.printf("\n%s", t)
 	}
+	if bugs := bugsOf(s); len(bugs) > 0 {
+		t := a.sheet("Protocol.Bug", "meaning")
+		for _, b := range bugs {
+			t.row(b.Name, b.Shows)
+		}
+		a.out.printf("\n%s", t)
+	}
 	example := []string{"run", s.Name}
 	if len(s.Params) > 0 {
 		example = append(example, "--set", s.Params[0].Name+"="+s.Params[0].Default)

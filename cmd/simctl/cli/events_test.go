@@ -17,7 +17,7 @@ func TestEventsAsPlansCallThem(t *testing.T) {
 		t.Errorf("want the operations of c1 in\n%s%s", r.stdout, r.stderr)
 	}
 	in.write("after.yaml", calmPlan+"faults:\n  - pause: {target: n1}\n    after: {"+want+"}\n    for: 5ms\n")
-	if r := in.run("replay", "after.yaml"); r.code != 0 || strings.Contains(r.stdout, "not applied") || !strings.Contains(r.stdout, "fault: pause: {target: n1} for 5ms") {
+	if r := in.run("replay", "after.yaml", "--trace"); r.code != 0 || strings.Contains(r.stdout, "not applied") || !strings.Contains(r.stdout, "fault: pause: {target: n1} for 5ms") {
 		t.Errorf("after that event: exit %d\n%s%s", r.code, r.stdout, r.stderr)
 	}
 }

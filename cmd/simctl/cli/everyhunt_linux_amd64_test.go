@@ -17,7 +17,9 @@ type huntKind struct {
 	simctl string
 }
 
-func goKind(name, test string) huntKind { return huntKind{name, test, "hunt --test ./cli." + test} }
+func goKind(name, test string) huntKind {
+	return huntKind{name, test, "hunt --no-explain --test ./cli." + test}
+}
 
 var huntKinds = []huntKind{
 	goKind("Run", "TestColorsRun"),
@@ -25,7 +27,7 @@ var huntKinds = []huntKind{
 	goKind("CheckWith", "TestColorsCheckWith"),
 	goKind("CheckStateMachine", "TestColorsCheckStateMachine"),
 	goKind("Fuzz", "FuzzColors"),
-	{name: "scenario", simctl: "hunt colors"},
+	{name: "scenario", simctl: "hunt colors --no-explain"},
 	{name: "Compose", simctl: "test"},
 	{name: "Maelstrom", simctl: "maelstrom test -w unique-ids --bin colors.sh --node-count 1 --time-limit 1 --no-explain"},
 }

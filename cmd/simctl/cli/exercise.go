@@ -65,6 +65,8 @@ func (a *app) newExercise() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "new NAME|FOLDER [DIR]",
 		Short: "Create the module of an exercise",
+		Example: `  simctl exercise new echo
+  simctl exercise new election ~/election`,
 		Long: `Write a module with the task (README.md), the skeleton and its test into a new or empty
 directory, by default named after the exercise. Nothing is overwritten.
 
@@ -103,6 +105,8 @@ func (a *app) hintExercise() *cobra.Command {
 	return &cobra.Command{
 		Use:   "hint NAME [N]",
 		Short: "Show the next hint, or hint N",
+		Example: `  simctl exercise hint echo
+  simctl exercise hint echo 2`,
 		Long: `Show a hint; the hints go from a nudge to nearly the solution. In the exercise's directory
 or its parent, this shows the next new hint, and HINTS.md keeps the earlier ones. Elsewhere
 it shows the first, unless you give N.`,

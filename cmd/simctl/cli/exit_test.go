@@ -110,7 +110,7 @@ func TestBadUsage(t *testing.T) {
 		{"hunt calm --seeds -5", "a seed is missing"},
 		{"hunt calm --seeds 1-2-3", "not a seed"},
 		{"hunt calm --seeds=", "a seed is missing"},
-		{"hunt calm --seeds 1..5", "not a seed (want N or A-B"},
+		{"hunt calm --seeds 1..5", "not a seed (want a count"},
 		{"hunt calm --seeds 1-18446744073709551616", "too large"},
 		{"hunt calm --seeds +1-5", "not a seed"},
 		{"hunt calm -j 0", "want 1 to 1024 parallel runs"},

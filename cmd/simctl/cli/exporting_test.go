@@ -89,7 +89,7 @@ func TestExportOfAGoTest(t *testing.T) {
 		t.Errorf("operations %+v, want 8 that begin with write(1)", run.Operations)
 	}
 	out := t.TempDir()
-	inModule(t, "").run("hunt", "--test", test, "--seeds", "1-60", "--out", out)
+	inModule(t, "").run("hunt", "--test", test, "--seeds", "1-60", "--out", out, "--no-explain")
 	plans, _ := filepath.Glob(filepath.Join(out, "*.yaml"))
 	if len(plans) == 0 {
 		t.Fatal("the hunt found no failure to draw")

@@ -58,6 +58,9 @@ func (k Kit) Hunt(prepare func(context.Context, *scenarios.Hunt) error) *cobra.C
 		if f.shard.IsValid() {
 			return errors.New("--shard: a fleet divides the seeds among its workers; omit it")
 		}
+		if f.seeds.gaps != nil {
+			return errors.New("--seeds: a fleet divides a range among its workers; name a count or one range, or give the list to 'simctl hunt'")
+		}
 		if f.knownFile != "" && !f.keep {
 			return errors.New("--known needs --keep-going here, because workers do not read the file; add that flag")
 		}

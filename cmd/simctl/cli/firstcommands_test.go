@@ -47,6 +47,7 @@ func TestExamplesOfTheCommands(t *testing.T) {
 	slow := []string{"run livelock-spread", "run twopc-exhaustive"} // TestSweepOwnScenarios has one run of each
 	for _, command := range []string{"run", "replay", "explain", "shrink", "export", "list"} {
 		_, help, _ := strings.Cut(simctl(t, command, "--help").stdout, "Examples:")
+		help, _, _ = strings.Cut(help, "\n\n")
 		tried := 0
 		for _, example := range exampleLine.FindAllStringSubmatch(help, -1) {
 			line, _, _ := strings.Cut(example[1], " | ")
@@ -90,7 +91,7 @@ func TestSlipsNameTheRightForm(t *testing.T) {
 		"replay 57":                   "SCENARIO --seed 57",
 		"run raft 57":                 "write --seed 57",
 		"replay raft seed=57":         "write --seed 57",
-		"hunt raft 100":               "--seeds 1-100",
+		"hunt raft 100":               "--seeds 100",
 		"hunt raft 5-9":               "write --seeds 5-9",
 		"run raft nodes=5":            "write --set nodes=5",
 		"run raft --nodes 5":          "write --set nodes=",

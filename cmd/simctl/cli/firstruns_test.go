@@ -31,7 +31,7 @@ func TestRunsSayWhatTheyShow(t *testing.T) {
 		{"run lock-skew --set ppm=300000 --seed 1", "The clock of c1 runs slow", "clock of c3"},
 		{"run remedy.yaml", "split-brain, seed 1: PASS", ""},
 		{"run offset.yaml", "no effect: 1 clock_offset (no node read the wrong wall clock)\n", ""},
-		{"replay livelock --seed 1 --set nodes=2", "Reply{refused, no leader known}", "(0 steps"},
+		{"replay livelock --seed 1 --set nodes=2 --trace", "Reply{refused, no leader known}", "(0 steps"},
 	} {
 		r := in.run(strings.Fields(c.command)...)
 		out := r.stdout + r.stderr

@@ -32,7 +32,7 @@ func TestSystemOfAGoTest(t *testing.T) {
 	}
 	out := t.TempDir()
 	const name = "go-test/distsim/sim/run/remote/endtoend.TestRegister"
-	hunt := inModule(t, "sim").run("hunt", "--test", "./run/remote/endtoend.TestRegister", "--seeds", "1-200", "--out", out, "-j", "2")
+	hunt := inModule(t, "sim").run("hunt", "--test", "./run/remote/endtoend.TestRegister", "--seeds", "1-200", "--out", out, "-j", "2", "--no-explain")
 	if hunt.code != 1 || !strings.Contains(hunt.stdout, name+": FAIL, seed ") || !strings.Contains(hunt.stdout, "linearizable") {
 		t.Fatalf("hunt: exit %d\n%s%s", hunt.code, hunt.stdout, hunt.stderr)
 	}
@@ -63,7 +63,7 @@ func TestSystemOfAGoTest(t *testing.T) {
 	explained := inModule(t, "").run("explain", "--steps", small)
 	_, steps, _ := strings.Cut(explained.stdout, "ounterexample (")
 	steps, _, _ = strings.Cut(steps, "✗")
-	if replay = inModule(t, "").run("replay", small); !strings.Contains(steps, "n1 restarts") || !strings.Contains(replay.stdout, steps) || strings.Contains(replay.stdout, "Only the fields") {
+	if replay = inModule(t, "").run("replay", small, "--trace"); !strings.Contains(steps, "n1 restarts") || !strings.Contains(replay.stdout, steps) || strings.Contains(replay.stdout, "Only the fields") {
 		t.Errorf("explain and replay do not list the same steps with all fields:\n%s\n%s", explained.stdout, replay.stdout)
 	}
 	if again := inModule(t, "").run("run", plans[0], "--check-determinism", "-v"); again.code != 1 || !strings.Contains(again.stdout, "two runs agree") {
@@ -103,7 +103,7 @@ func TestSweepGoTestThatObjects(t *testing.T) {
 	if r := inModule(t, "").run("run", "--test", test, "--seed", "9876543210987654321"); !strings.Contains(r.stderr, "give it to go test as -rapid.seed") {
 		t.Errorf("a seed of rapid: exit %d\n%s%s", r.code, r.stdout, r.stderr)
 	}
-	if r := inModule(t, "").run("hunt", "--test", test, "--seeds", "98"); r.code != 2 || !strings.Contains(r.stderr, "stopped while building the world for seed 98") {
+	if r := inModule(t, "").run("hunt", "--test", test, "--seed", "98"); r.code != 2 || !strings.Contains(r.stderr, "stopped while building the world for seed 98") {
 		t.Errorf("a test that ends itself while it builds the world: exit %d\n%s%s", r.code, r.stdout, r.stderr)
 	}
 	if r := inModule(t, "").run("run", "--test", "distsim/sim/run/remote/endtoend.FuzzRegister"); r.code != 0 || !strings.Contains(r.stdout, "8 operations (all ok)") {

@@ -145,7 +145,7 @@ func TestHostileTextIsEscapedByEveryCommand(t *testing.T) {
 // Output with colors bypasses the filter, and escapes its texts itself.
 func TestHostileTextIsEscapedAmongColors(t *testing.T) {
 	in := hostileFiles(t)
-	for _, line := range []string{"run @.yaml", "run unapplied.yaml", "replay @.yaml", "replay @.yaml --prose", "replay @.yaml -i"} {
+	for _, line := range []string{"run @.yaml", "run unapplied.yaml", "replay @.yaml --trace", "replay @.yaml --prose", "replay @.yaml -i"} {
 		cmd := in.command(strings.Split(strings.ReplaceAll(line, "@", hostile), " ")...)
 		cmd.Stdin = strings.NewReader(stepperInput)
 		out := terminalOutput(t, cmd)

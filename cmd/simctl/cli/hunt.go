@@ -45,6 +45,7 @@ type huntFlags struct {
 	html     string
 	resume   bool
 	shrink   bool
+	explains bool // the first failure
 	json     bool
 	blackBox bool
 	chosen   bool // the user has named the seeds
@@ -72,12 +73,16 @@ func (a *app) hunt() *cobra.Command { return a.huntCommand(0, a.huntHere) }
 
 func (a *app) huntCommand(needs subject.Feature, by hunter) *cobra.Command {
 	f := &huntFlags{seeds: seedRange{from: 1, to: 1000}, workers: defaultWorkers(), shape: drawnShape}
+	var noExplain bool
 	cmd := &cobra.Command{
 		Use:   "hunt SCENARIO | hunt FILE | hunt --test PACKAGE.TEST",
 		Short: "Run many seeds in parallel until one fails",
 		Long: `Run a range of seeds in parallel, and stop at the first unexpected violation. The lowest
 failing seed is reported, regardless of timing, and each failing seed is saved as a plan.
 Expected violations do not stop a hunt; --declared saves their plans too.
+
+The first failure is shrunk for a few seconds, and the report has its outline. --no-explain
+and --json leave that out. --shrink takes longer, and shrinks a run of every cause.
 
 Each seed but 1 gets a randomized configuration (swarm testing): the numbers of servers and
 clients, and options of the protocol. 'simctl list SCENARIO' shows the values. --set
@@ -115,10 +120,11 @@ which is longer than any duration. A ratio is the ratio of the sums.
 
 Exit status: 0 PASS or FAIL (expected), 1 an unexpected violation or a missing
 expected one, 2 an error of usage or of the test's set-up, 3 inconclusive, 130 interrupted.`,
-		Example: `  simctl hunt raft --seeds 1-2000
+		Example: `  simctl hunt raft --seeds 2000
+  simctl hunt raft --seeds 8,9,19-20
   simctl hunt raft --for 10m --set nodes=7 -j 8
-  simctl hunt --test ./store.TestRegister --seeds 1-5000
-  simctl hunt raft --shrink                               also shrink the failure
+  simctl hunt --test ./store.TestRegister --seeds 5000
+  simctl hunt raft --keep-going --shrink                  shrink a failure of each cause
   simctl hunt raft --keep-going --out found --json        save a plan of every failure
   simctl hunt raft --known known.txt                      fail only for a new cause
   simctl hunt even-cluster --declared 3 --out found       save plans of expected violations`,
@@ -128,6 +134,7 @@ expected one, 2 an error of usage or of the test's set-up, 3 inconclusive, 130 i
 			if err := f.check(a, cmd); err != nil {
 				return err
 			}
+			f.explains = !noExplain
 			what := a.env.Ref(args, f.test)
 			what.Set = scenarios.Values(f.set)
 			what.Needs = needs | subject.BlackBox.If(f.blackBox)
@@ -141,6 +148,7 @@ expected one, 2 an error of usage or of the test's set-up, 3 inconclusive, 130 i
 	cmd.Flags().Var(&f.shape, "shape", "parameters without --set: drawn (randomized per seed) or default; a plan file and --test use default")
 	cmd.Flags().StringVar(&f.test, "test", "", testFlag)
 	cmd.Flags().BoolVar(&f.blackBox, "black-box", false, "ignore invariants, and generate faults in place of the scenario's script")
+	cmd.Flags().BoolVar(&noExplain, "no-explain", false, "report the first failure without shrinking and explaining it")
 	f.addSweep(a, cmd)
 	f.addOutput(cmd)
 	return cmd
@@ -181,7 +189,7 @@ func (f *huntFlags) addOutput(cmd *cobra.Command) {
 
 // addResults adds those of them that every hunt has.
 func (f *huntFlags) addResults(cmd *cobra.Command) {
-	cmd.Flags().StringVar(&f.out, "out", "failures", "write plans into this `DIR`, named SCENARIO-SEED.yaml unless another run has that name")
+	cmd.Flags().StringVarP(&f.out, "out", "o", "failures", "write plans into this `DIR`, named SCENARIO-SEED.yaml unless another run has that name")
 	cmd.Flags().StringVar(&f.knownFile, "known", "", "count the failures whose causes this `FILE` lists, and do not fail for them")
 	acceptFlag(cmd, &f.accept)
 	cmd.Flags().StringVar(&f.xml, "junit", "", "write JUnit XML to `FILE`")
@@ -196,6 +204,9 @@ func (f *huntFlags) checkDirs() error {
 func checkDir(flag, dir string) error {
 	if dir == "" {
 		return nil
+	}
+	if dir == standardOutput {
+		return fmt.Errorf("%s: want a directory, since standard output cannot take several files", flag)
 	}
 	if err := files.CheckDir(dir); err != nil {
 		return in(flag, err)
@@ -285,7 +296,7 @@ func (a *app) huntHere(ctx context.Context, s *subject.Subject, h *scenarios.Hun
 // runHunt runs the saved plans and the seeds. end is to be told whether something is left to resume.
 func (a *app) runHunt(ctx context.Context, plans *failure.Finds, f *huntFlags) (rep *scenarios.HuntReport, end func(unfinished bool), err error) {
 	s, h, identity := plans.Subject, plans.Hunt, f.identity(a, plans.Subject)
-	h.Simctl = hunt.Options{CPU: f.cpu, Meter: a.env.Meter, NoFaults: f.noFaults, Counts: f.counts, Notef: a.env.Notef, Shard: f.shard, OnlyMatrix: f.shard.IsValid() && f.cpu.Default}
+	h.Simctl = hunt.Options{CPU: f.cpu, Meter: a.env.Meter, NoFaults: f.noFaults, Counts: f.counts, Notef: a.env.Notef, Gaps: f.seeds.gaps, Shard: f.shard, OnlyMatrix: f.shard.IsValid() && f.cpu.Default}
 	if f.resume {
 		h.Simctl.Check = func() error { return plans.CheckTimeLeft(identity) }
 	}
@@ -317,11 +328,11 @@ func (a *app) reportHunt(ctx context.Context, plans *failure.Finds, rep *scenari
 	if f.shrink || f.html != "" {
 		failed = cmp.Or(failed, a.processFinds(ctx, plans, rep, f))
 	}
+	explained := a.explainFirst(ctx, plans, rep, f)
 	v := huntVerdict(rep, plans.Hunt.Conclude(rep))
-	v.hint = f.seeds.countHint()
 	test, undescribed := a.describeTest(plans, rep, f)
 	failed = cmp.Or(failed, undescribed, a.writeJUnit(plans.Subject, rep, v, test, f))
-	err := a.conclude(plans.Subject.Label, v, f.json, rep, func() { a.showHunt(rep, v, test, f) })
+	err := a.conclude(plans.Subject.Label, v, f.json, rep, func() { a.showHunt(rep, v, test, explained, f) })
 	end(rep.Interrupted || len(rep.Stuck) > 0 || failed != nil || a.out.flush() != nil)
 	return cmp.Or(failed, err)
 }
@@ -348,7 +359,7 @@ func (a *app) sweep(ctx context.Context, s *subject.Subject, h *scenarios.Hunt, 
 	if f.seeds.open {
 		rep.To = nil
 	}
-	all := rep.Ran > 0 && (h.To-h.From)/step == rep.Ran-1 && len(rep.Coverage.Partial) == 0
+	all := rep.Ran > 0 && f.seeds.gaps.Index(h.From, h.To)/step == rep.Ran-1 && len(rep.Coverage.Partial) == 0
 	cutShort := !all && (f.keep || len(rep.Failures) == 0)
 	rep.Interrupted = rep.Interrupted || ctx.Err() != nil && cutShort
 	return rep, nil
@@ -361,7 +372,7 @@ var journalEvery time.Duration
 func (f *huntFlags) identity(a *app, s *subject.Subject) string {
 	words, parameters := s.HuntArgs(scenarios.Values(f.set), f.shape == drawnShape)
 	if !f.seeds.open && !f.cpu.Default {
-		words = append(words, "--seeds", f.seeds.String())
+		words = append(words, f.seeds.flag()...)
 	}
 	words = append(words, parameters...)
 	if f.blackBox {
@@ -422,6 +433,9 @@ func (a *app) processFinds(ctx context.Context, plans *failure.Finds, rep *scena
 
 // keepToShard lets the seeds begin with the first of the shard.
 func (f *huntFlags) keepToShard() error {
+	if f.shard.IsValid() && f.seeds.gaps != nil {
+		return errors.New("--shard splits a range of seeds, but --seeds is a list; omit one")
+	}
 	first := f.shard.First(f.seeds.from)
 	if first < f.seeds.from || first > f.seeds.to && f.chosen {
 		return fmt.Errorf("--shard %v has none of %s; name more seeds, or use fewer shards", f.shard, f.seeds.heading())

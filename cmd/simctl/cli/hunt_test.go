@@ -131,10 +131,10 @@ func TestHuntPrintsAReplayThatWorks(t *testing.T) {
 	}
 }
 
-// A seed alone is a range of one, and the largest seed can be tried.
+// A number alone is a count, and the largest seed can be tried.
 func TestSeedForms(t *testing.T) {
 	for args, covered := range map[string]string{
-		"7": "7-7", "0-2": "0-2", "18446744073709551614-18446744073709551615": "18446744073709551614-18446744073709551615",
+		"7": "1-7", "7-7": "7-7", "3,9-10": "3,9-10", "0-2": "0-2", "18446744073709551614-18446744073709551615": "18446744073709551614-18446744073709551615",
 	} {
 		doc := decode[huntDocument](t, on(t, "hunt", "calm", "--json", "--seeds", args).stdout)
 		if doc.Covered != covered {

@@ -4,6 +4,7 @@ package cli
 
 import (
 	"cmp"
+	"fmt"
 	"io"
 	"slices"
 	"strings"
@@ -14,7 +15,6 @@ import (
 	"distsim/cmd/simctl/internal/subject"
 	"distsim/scenarios"
 	"distsim/sim/input/escape"
-	"distsim/sim/run"
 	"distsim/sim/run/outline"
 )
 
@@ -33,8 +33,9 @@ func (a *app) writeJUnit(s *subject.Subject, rep *scenarios.HuntReport, v verdic
 	addCause := func(name string, x *scenarios.Failure) {
 		summary := t.summaries[x]
 		if rep.Test == nil && !a.interrupted() {
-			summary = outlineOf(s, x)
+			summary = outlineOf(s, x.Plan, x.Property, outline.Width)
 		}
+		summary = cmp.Or(summary, "seed "+failureLine(*x)+"\n") // GitLab shows only the text, and not the message
 		suite.Tests = append(suite.Tests, gotest.Result{Name: caseName(suite.Tests, name, x), Action: gotest.Fail, Message: "seed " + failureLine(*x),
 			Output: escape.Text(summary + strings.Join(a.nextSteps(rep, x), "\n"))})
 	}
@@ -46,28 +47,12 @@ func (a *app) writeJUnit(s *subject.Subject, rep *scenarios.HuntReport, v verdic
 	}
 	for _, p := range failedPlans(rep) {
 		suite.Tests = append(suite.Tests, gotest.Result{Name: printable(p.File), Action: gotest.Fail, Message: oneLine(p.Detail),
-			Output: "replay: " + printable(a.env.Replay(p.File))})
+			Output: fmt.Sprintf("%s (%s)\nreplay: %s", oneLine(p.Detail), printable(p.Property), printable(a.env.Replay(p.File)))})
 	}
 	if err := f.junit.Save(func(w io.Writer) error { return gotest.WriteJUnit(w, []gotest.Result{suite}) }); err != nil {
 		return in("--junit", err)
 	}
 	return nil
-}
-
-// outlineOf runs a failing plan again for the text of its outline; "" if that run has none.
-func outlineOf(s *subject.Subject, x *scenarios.Failure) string {
-	if x.Property == run.HangProperty || x.Property == run.DeterministicProperty { // another run would not end, or not be the same
-		return ""
-	}
-	again, err := s.Scenario.Run(x.Plan, scenarios.Options{Records: true})
-	if err != nil || again.Result.Headline() == nil {
-		return ""
-	}
-	stories := failure.Stories(s.Scenario, again.Result)
-	if len(stories) == 0 {
-		return ""
-	}
-	return outline.Text(stories[0], again.Result.Headline(), outline.Width)
 }
 
 // caseName is the broad name of a cause, or its narrow name if an earlier test case has the broad one.

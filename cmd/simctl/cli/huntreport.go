@@ -17,13 +17,16 @@ import (
 )
 
 // showHunt prints the failures of a hunt, statistics, and what to do next.
-func (a *app) showHunt(rep *scenarios.HuntReport, v verdict, test *testReport, f *huntFlags) {
+func (a *app) showHunt(rep *scenarios.HuntReport, v verdict, test *testReport, explained string, f *huntFlags) {
 	a.showStandingDoubts(rep)
 	if test != nil {
 		a.showTest(test, rep, v, f)
 	} else {
 		if findings := append(planFindings(rep), huntFindings(rep, v.word(), f.keep || f.knownFile != "")...); len(findings) > 0 {
 			a.out.printf("\n%s\n", strings.Join(findings, "\n"))
+		}
+		if explained != "" {
+			a.out.printf("\n%s", explained)
 		}
 		a.showStatistics(rep, v, coverageLines(rep), huntFacts(rep, f))
 	}
@@ -158,16 +161,12 @@ func seedsRun(rep *scenarios.HuntReport) string {
 	return "seeds " + seedsListed(rep)
 }
 
-// seedsListed is "5" or "1-50". Shards have a list.
+// seedsListed is "5", "1-50" or a list.
 func seedsListed(rep *scenarios.HuntReport) string {
-	if len(rep.Shards) > 0 {
-		return rep.Covered
+	if len(rep.Shards) == 0 && rep.Ran == 1 {
+		return fmt.Sprint(rep.From)
 	}
-	return seedsCovered(rep).String()
-}
-
-func seedsCovered(rep *scenarios.HuntReport) *seedRange {
-	return &seedRange{from: rep.From, to: rep.From + rep.Ran - 1}
+	return rep.Covered
 }
 
 // huntFindings are the lines on all that did not simply pass, the most serious first. named adds the names of causes.

@@ -138,7 +138,7 @@ func TestResumeRefuses(t *testing.T) {
 
 // With --keep-going a report shows the smallest run of each cause, and JSON has the seeds of all.
 func TestCausesOfFailures(t *testing.T) {
-	r := on(t, "hunt", "broken", "--seeds", "1-30", "--keep-going", "--out", "found")
+	r := on(t, "hunt", "broken", "--seeds", "1-30", "--keep-going", "--no-explain", "--out", "found")
 	for _, want := range []string{
 		"\nSeed 7: c1#1 got the wrong answer (answered)\n  cause: answered: … got the wrong answer\n  4 seeds fail this way: 7, 14, 21, 28\n\n",
 		"\n\nreplay: simctl replay " + filepath.Join("found", "broken-7.yaml") + "\nThe plans of all 4 failing seeds are in ./found.\n",

@@ -62,7 +62,7 @@ func TestSweepReadersHaveLimits(t *testing.T) {
 func TestJournalHasLimits(t *testing.T) {
 	testlevel.Costly(t)
 	const hunt = "simctl hunt raft --set ops=4 --seeds 1 --out ."
-	dir, journal := t.TempDir(), fmt.Sprintf("raft-%.4x.journal", sha256.Sum256([]byte("hunt raft --seeds 1 --set ops=4")))
+	dir, journal := t.TempDir(), fmt.Sprintf("raft-%.4x.journal", sha256.Sum256([]byte("hunt raft --seed 1 --set ops=4")))
 	for fill, want := range map[string]string{
 		"truncate -s 5G ":                         "larger than 64 MiB",
 		`head -c 3000000 /dev/zero | tr '\0' , >`: "at most 64 MiB and 1000000 values",

@@ -21,8 +21,9 @@ func (a *app) list() *cobra.Command {
 others by the problem that they show. Those that fail are broken on purpose, and are listed
 above their fixes.
 
-With a name, show that scenario's parameters (for --set) and the properties that it is
-expected to violate. --json includes both for every scenario.
+With a name, show that scenario's parameters (for --set), the properties that it is expected
+to violate, and the bugs that Protocol.Bug can plant in a Go test. --json includes them for
+every scenario.
 
 Exit status: 0 success, 2 usage error.`,
 		Example: `  simctl list
@@ -99,6 +100,13 @@ type listing struct {
 	Explores bool            `json:"explores,omitempty"` // it goes through all cases
 	Declares []listedPromise `json:"declares"`
 	Params   []listedParam   `json:"params"`
+	Bugs     []listedBug     `json:"bugs,omitempty"`
+}
+
+// listedBug is a value of Protocol.Bug.
+type listedBug struct {
+	Name  string `json:"name"`
+	Shows string `json:"shows"`
 }
 
 type listedPromise struct {
@@ -121,7 +129,7 @@ func listings(chosen []*scenarios.Scenario) []listing {
 	out := make([]listing, len(chosen))
 	for i, s := range chosen {
 		out[i] = listing{Name: s.Name, Shows: s.Shows, Twin: s.Twin, Problems: append([]string{}, s.Problems...),
-			Explores: s.Cases != nil, Declares: declared(s), Params: []listedParam{}}
+			Explores: s.Cases != nil, Declares: declared(s), Params: []listedParam{}, Bugs: bugsOf(s)}
 		if s.Vary != nil {
 			out[i].Varies = s.Vary.Param
 		}
@@ -143,6 +151,15 @@ func declared(s *scenarios.Scenario) []listedPromise {
 		out = append(out, listedPromise{p.Property, p.Promise.String()})
 	}
 	return out
+}
+
+// bugsOf are those that a scenario has with its default parameters.
+func bugsOf(s *scenarios.Scenario) []listedBug {
+	values, err := s.Resolve(nil)
+	if err != nil || s.Weaker == nil {
+		return nil
+	}
+	return mapped(s.Weaker(values), func(w scenarios.Weakening) listedBug { return listedBug{w.Name, w.Shows} })
 }
 
 func listParam(p scenarios.Param) listedParam {

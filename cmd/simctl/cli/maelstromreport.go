@@ -109,7 +109,6 @@ func (a *app) reportMaelstrom(plans *failure.Finds, rep *scenarios.HuntReport, v
 		return nil, err
 	}
 	v := r.verdict(rep)
-	v.hint = f.hunt.seeds.countHint()
 	if r.Verdict = strings.ToLower(v.word()); v.exit == exitInconclusive {
 		r.Undecided = v.reason
 	}

@@ -8,10 +8,20 @@ import (
 	"distsim/scenarios"
 )
 
-// openOut opens the file of a flag, or returns nil for "". Standard output stays in order with the results.
+// standardOutput is its name in a flag. The document then has it alone.
+const standardOutput = "-"
+
+// openOut opens the file of a flag, or returns nil for "". By any other name, standard output stays in order with the results.
 func (a *app) openOut(flag, path string) (*files.Out, error) {
 	if path == "" {
 		return nil, nil
+	}
+	if path == standardOutput {
+		if a.out.ceded != nil {
+			return nil, fmt.Errorf("%s: another flag also writes to standard output; name a file", flag)
+		}
+		defer a.out.cede()
+		return a.out.file(), nil
 	}
 	out, err := files.Open(path)
 	if err != nil {
@@ -30,7 +40,7 @@ func (a *app) openSide(flag, example, path string, asJSON, given bool) (*files.O
 	}
 	out, err := a.openOut(flag, path)
 	if out != nil && out.Stdout && asJSON {
-		return nil, fmt.Errorf("--json also writes to %s; name a file, or omit --json", path)
+		return nil, fmt.Errorf("--json also writes to %s; name a file, or omit --json", out.Path)
 	}
 	return out, err
 }

@@ -23,7 +23,7 @@ func TestOutKeepsModes(t *testing.T) {
 	if got := in.mode("old.yaml"); got != 0o606 || in.read("old.yaml") != in.read("new.yaml") {
 		t.Errorf("an old file: mode %v, want 0606 and the plan in\n%s", got, in.read("old.yaml"))
 	}
-	in.run("hunt", "broken", "--seeds", "7", "--out", "found/")
+	in.run("hunt", "broken", "--seed", "7", "--out", "found/")
 	if dir, file := in.mode("found"), in.mode("found/broken-7.yaml"); dir != fs.ModeDir|0o750 || file != 0o640 {
 		t.Errorf("a hunt made %v and %v, want 0750 and 0640", dir, file)
 	}

@@ -59,7 +59,7 @@ func TestGoldenOutput(t *testing.T) {
 		"help-ex-hint":     "exercise hint --help",
 		"help-ex-check":    "exercise check --help",
 		"help-version":     "version --help",
-		"replay":           "replay broken --seed 7 --set asks=2",
+		"replay":           "replay broken --seed 7 --set asks=2 --trace",
 		"unknown-scenario": "run brokn",
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -83,7 +83,7 @@ func TestSameCommandSameBytes(t *testing.T) {
 // test puts into its texts.
 func TestNoControlCharactersIntoAPipe(t *testing.T) {
 	for _, args := range []string{
-		"list", "run garish", "run garish --json", "replay garish", "hunt garish --seeds 1-3", "run calm", "help", "run \x1b[31m",
+		"list", "run garish", "run garish --json", "replay garish --trace", "hunt garish --seeds 1-3", "run calm", "help", "run \x1b[31m",
 	} {
 		r := on(t, strings.Fields(args)...)
 		for _, text := range []string{r.stdout, r.stderr} {

@@ -9,8 +9,8 @@ import (
 
 func TestOutputsGetTheirMissingFolders(t *testing.T) {
 	for line, want := range map[string]string{
-		"hunt broken --seeds 7 --out a/b/c":           "a/b/c/broken-7.yaml",
-		"hunt broken --seeds 7 --html a/b/c":          "a/b/c/index.html",
+		"hunt broken --seed 7 --out a/b/c":            "a/b/c/broken-7.yaml",
+		"hunt broken --seed 7 --html a/b/c":           "a/b/c/index.html",
 		"hunt calm --seeds 1-2 --junit a/b/sim.xml":   "a/b/sim.xml",
 		"run calm --out a/b/plan.yaml":                "a/b/plan.yaml",
 		"run calm --html a/b/run.html":                "a/b/run.html",

@@ -200,7 +200,7 @@ func TestOutReplacesWhole(t *testing.T) {
 
 // The flags of a transcript do what they say.
 func TestTranscriptFlags(t *testing.T) {
-	whole := on(t, "replay", "calm").stdout
+	whole := on(t, "replay", "calm", "--trace").stdout
 	for name, tt := range map[string]struct {
 		args     string
 		has, not string

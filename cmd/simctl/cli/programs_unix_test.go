@@ -105,5 +105,5 @@ func TestFailuresKeepTheirFiles(t *testing.T) {
 	in.prints(testNode+"--no-explain -w echo", 1, "replay failures/echo-node-1.yaml")
 	in.write("maelstrom-1.yaml", in.text("failures/echo-node-1.yaml"))
 	in.prints("replay maelstrom-1.yaml", 0, "echo, seed 1: FAIL", "Exact replay")
-	in.prints("hunt maelstrom-1.yaml --seeds 1", 1, "echo: FAIL")
+	in.prints("hunt maelstrom-1.yaml --seeds 1 --no-explain", 1, "echo: FAIL")
 }

@@ -96,6 +96,19 @@ func TestExamplesParse(t *testing.T) {
 	}
 }
 
+func TestEveryCommandKeepsTheConventions(t *testing.T) {
+	a := &app{env: subject.Env{Program: "simctl"}, out: newResults(io.Discard, nil), err: io.Discard}
+	root := a.root()
+	for _, c := range append(visibleCommands(root), root) {
+		if !strings.HasPrefix(helpBlock(c), "````text\nExamples:\n  simctl ") {
+			t.Errorf("the help of %s does not begin with examples", c.CommandPath())
+		}
+		if out := c.Flags().Lookup("out"); out != nil && out.Shorthand != "o" {
+			t.Errorf("%s has --out, but no -o", c.CommandPath())
+		}
+	}
+}
+
 func helpBlock(c *cobra.Command) string {
 	var help strings.Builder
 	c.SetOut(&help)

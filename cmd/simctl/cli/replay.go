@@ -35,11 +35,13 @@ func (a *app) replay() *cobra.Command {
 	f := &replayFlags{}
 	cmd := &cobra.Command{
 		Use:   "replay FILE | replay SCENARIO --seed N | replay --test PACKAGE.TEST --seed N",
-		Short: "Reproduce a run and print its trace (-i to step through it)",
-		Long: `Reproduce the run of a plan or a seed, and print its trace, its verdict and an outline of
-the failure. If the plan has an expect: section, the results are compared with it. So is
+		Short: "Reproduce a run (--trace prints its trace, -i steps through it)",
+		Long: `Reproduce the run of a plan or a seed, and print its verdict and an outline of the
+failure. If the plan has an expect: section, the results are compared with it. So is
 the trace hash, if the same build recorded the plan, and neither it nor an input has changed.
-A short failing run of handlers also gets the list of its steps, as from 'simctl explain'.
+
+--trace first prints the trace, and for a short failing run of handlers the list of its steps.
+So do -v, and the flags that select a part of the trace or its form.
 
 A seed gives the same run as in a hunt with the same --set flags.
 
@@ -52,7 +54,7 @@ section, 0 and 1 are as for 'simctl run'. 2 usage error, 3 inconclusive, 130 int
   simctl replay store/testdata/sim/TestRegister/seed-8.yaml     a plan that go test wrote
   simctl replay raft-joint-naive --seed 9                       a seed that fails in a hunt
   simctl replay raft --seed 57 --from 1s --to 2s
-  simctl replay raft --seed 57 --width 120 --ascii | less
+  simctl replay raft --seed 57 --trace | less
   simctl replay split-brain --seed 1 -i           step by step; ? lists the commands`,
 		Args:              subjectArgs("plan file or scenario", &f.test),
 		ValidArgsFunction: a.completeScenario,
@@ -88,8 +90,8 @@ section, 0 and 1 are as for 'simctl run'. 2 usage error, 3 inconclusive, 130 int
 	}
 	f.pickFlags.add(cmd, "replay")
 	a.addBudget(cmd)
-	cmd.Flags().BoolVarP(&a.verbose, "verbose", "v", false, verboseFlag)
-	cmd.Flags().BoolVar(&f.json, "json", false, "print one JSON document instead of the transcript")
+	cmd.Flags().BoolVarP(&a.verbose, "verbose", "v", false, verboseFlag+"; implies --trace")
+	cmd.Flags().BoolVar(&f.json, "json", false, "print one JSON document instead of the report")
 	cmd.Flags().BoolVarP(&f.steps, "interactive", "i", false, "step through the run and change it, with commands from standard input (? lists them)")
 	cmd.Flags().StringVar(&f.breakAt, "break", "", "in a debugger, stop before the step that begins at this `RECORD`; for a Go guest, start Delve there")
 	cmd.Flags().StringVar(&f.html, "html", "", pageFlag)
@@ -113,7 +115,7 @@ type replayDocument struct {
 	Account      *account.Account `json:"account,omitempty"`
 }
 
-// retell runs a plan, prints the transcript and the verdict, and compares with what the plan expects.
+// retell runs a plan, prints the verdict, and compares with what the plan expects.
 func (a *app) retell(file *subject.Plan, stop *sim.Breakpoint, f *replayFlags) error {
 	run, err := file.Run(scenarios.Options{Records: true, Break: stop})
 	if err != nil {
@@ -139,16 +141,18 @@ func (a *app) retell(file *subject.Plan, stop *sim.Breakpoint, f *replayFlags) e
 		return in("--history", err)
 	}
 	doc := asExpected(run, file.Plan.Expect)
-	if stop == nil {
+	if stop == nil && (f.json || f.view.trace || a.verbose) {
 		doc.Account = failure.Account(file.Subject, run.Result, reduce.Broken(run.Result, file.Plan.Expect))
 	}
 	if f.json {
 		return cmp.Or(a.out.json(doc), doc.status())
 	}
-	if err := a.transcript(run, &f.view); err != nil {
-		return err
+	if f.view.trace || a.verbose {
+		if err := a.transcript(run, &f.view); err != nil {
+			return err
+		}
+		a.showAccount(doc.Account, &f.view)
 	}
-	a.showAccount(doc.Account, &f.view)
 	if ran := a.deliver(file.Label, run.Report, nil, false); doc.AsExpected == nil {
 		return ran
 	}

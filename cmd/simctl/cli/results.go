@@ -2,10 +2,12 @@ package cli
 
 import (
 	"bufio"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
+	"os"
 	"runtime"
 	"strings"
 	"syscall"
@@ -24,6 +26,8 @@ type results struct {
 	text io.Writer // for people: data, with the line breaks of arguments escaped too
 	data io.Writer // for documents, whose meaning the escaping keeps
 	raw  *buffer
+
+	ceded *buffer // stdout, once a document has it alone; the others then lead to stderr
 }
 
 func newResults(w io.Writer, args []string) *results {
@@ -35,7 +39,19 @@ func newResults(w io.Writer, args []string) *results {
 // Write never fails, so that printing needs no checks; flush tells.
 func (r *results) Write(p []byte) (int, error) { return r.text.Write(p) }
 
-func (r *results) flush() error { return r.raw.flush() }
+func (r *results) flush() error {
+	if r.ceded != nil {
+		return cmp.Or(r.ceded.flush(), r.raw.flush())
+	}
+	return r.raw.flush()
+}
+
+// cede leaves stdout to a document, and sends all further results to stderr.
+func (r *results) cede() {
+	stdout := r.raw
+	*r = *newResults(os.Stderr, os.Args[1:])
+	r.ceded = stdout
+}
 
 // colored is stdout for output that has colors on a terminal. The caller must escape its texts.
 func (a *app) colored() io.Writer {

@@ -103,7 +103,7 @@ func (f *runFlags) add(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&f.plan, "plan", "", "run the plan in this `FILE`")
 	cmd.Flags().BoolVar(&f.twice, "check-determinism", false, "run twice and compare the traces, including payloads and views")
 	cmd.Flags().BoolVar(&f.json, "json", false, "print one JSON document")
-	cmd.Flags().StringVar(&f.out, "out", "", "write the plan of this run to `FILE`, which may be a pipe or a device")
+	cmd.Flags().StringVarP(&f.out, "out", "o", "", "write the plan of this run to `FILE`; - is standard output")
 	cmd.Flags().StringVar(&f.html, "html", "", pageFlag)
 	cmd.Flags().StringVar(&f.ops, "history", "", historyFlag)
 	cmd.Flags().BoolVar(&f.list, "list-operations", false, "list every client operation in the plan of --out, instead of workload: drawn")

@@ -31,7 +31,7 @@ func TestTheLinesOfAServiceAreQuotedAsTheyWerePrinted(t *testing.T) {
 	if strings.Count(out, line) != 2 {
 		t.Errorf("want %q in the finding and in the log:\n%s", line, out)
 	}
-	in.prints("replay "+plan, 0, line)
+	in.prints("replay --trace "+plan, 0, line)
 }
 
 const (

@@ -3,23 +3,23 @@ package cli
 import (
 	"errors"
 	"fmt"
-	"math"
 	"strconv"
-	"strings"
 
 	"github.com/spf13/pflag"
+
+	"distsim/internal/hunt"
 )
 
-// seedRange is the value of --seeds: A-B, or N alone.
+// seedRange is the value of --seeds: a count, a range or a list.
 type seedRange struct {
 	from, to uint64
+	gaps     hunt.Gaps
 	open     bool // nobody asked for an end: only a limit of time ends it
-	alone    bool // it was typed as one number, which SIM_SEEDS would take for a count
 }
 
 // addSeeds adds --seeds, and --seed for one.
 func (r *seedRange) addSeeds(flags *pflag.FlagSet) {
-	flags.Var(r, "seeds", "the seeds to run")
+	flags.Var(r, "seeds", "the seeds to run: "+hunt.SeedForms)
 	flags.Var(oneSeed{r}, "seed", "run only this seed")
 }
 
@@ -44,55 +44,41 @@ func (s oneSeed) Set(text string) error {
 	return err
 }
 
-// countHint is for the user who may have meant a number of seeds; "" for any other.
-func (r *seedRange) countHint() string {
-	if !r.alone || r.to <= 1 {
-		return ""
-	}
-	return fmt.Sprintf("--seeds %d is one seed; --seeds 1-%[1]d runs %s", r.to, amount(r.to, "seed"))
-}
-
 // String prints the range as it is typed.
 func (r *seedRange) String() string {
-	switch {
-	case r.open:
+	if r.open {
 		return fmt.Sprintf("from %d on", r.from)
-	case r.from == r.to:
-		return strconv.FormatUint(r.from, 10)
 	}
-	return fmt.Sprintf("%d-%d", r.from, r.to)
+	return r.gaps.Text(r.from, r.to)
 }
 
 // heading is the range in a sentence.
 func (r *seedRange) heading() string {
 	if r.from == r.to {
-		return "seed " + r.String()
+		return fmt.Sprint("seed ", r.from)
 	}
 	return "seeds " + r.String()
 }
 
 // Type names the value in help texts.
-func (r *seedRange) Type() string { return "A-B" }
+func (r *seedRange) Type() string { return "SEEDS" }
 
 // Set reads what was typed.
 func (r *seedRange) Set(text string) error {
-	first, last, isRange := strings.Cut(text, "-")
-	if !isRange {
-		last = first
-	}
-	from, err := seed(first, "N or A-B, such as 57 or 1-2000")
+	from, to, gaps, err := hunt.ParseSeeds(text)
 	if err != nil {
-		return err
+		return fmt.Errorf("%w (want %s)", err, hunt.SeedForms)
 	}
-	to, err := seed(last, "N or A-B, such as 57 or 1-2000")
-	if err != nil {
-		return err
-	}
-	if from > to {
-		return fmt.Errorf("the range is empty: %d comes after %d (want A-B with A up to B)", from, to)
-	}
-	*r = seedRange{from: from, to: to, alone: !isRange}
+	*r = seedRange{from: from, to: to, gaps: gaps}
 	return nil
+}
+
+// flag is the words that select these seeds.
+func (r *seedRange) flag() []string {
+	if r.from == r.to {
+		return []string{"--seed", fmt.Sprint(r.from)}
+	}
+	return []string{"--seeds", r.String()}
 }
 
 // count is how many seeds there are; 0 if nobody can tell: the range has no end, or
@@ -101,7 +87,7 @@ func (r *seedRange) count() uint64 {
 	if r.open {
 		return 0
 	}
-	return r.to - r.from + 1
+	return r.gaps.Index(r.from, r.to) + 1
 }
 
 // seedValue is the value of --seed.
@@ -111,21 +97,10 @@ func (s *seedValue) String() string { return strconv.FormatUint(uint64(*s), 10) 
 func (s *seedValue) Type() string   { return "N" }
 
 func (s *seedValue) Set(text string) error {
-	n, err := seed(text, "a whole number from 0, such as 57")
-	*s = seedValue(n)
-	return err
-}
-
-func seed(text, want string) (uint64, error) {
-	n, err := strconv.ParseUint(text, 10, 64)
-	switch {
-	case err == nil:
-		return n, nil
-	case errors.Is(err, strconv.ErrRange):
-		return 0, fmt.Errorf("seed %s is too large (want 0 to %d)", text, uint64(math.MaxUint64))
-	case text == "":
-		return 0, fmt.Errorf("a seed is missing (want %s)", want)
-	default:
-		return 0, fmt.Errorf("%q is not a seed (want %s)", text, want)
+	n, err := hunt.ParseSeed(text)
+	if err != nil {
+		return fmt.Errorf("%w (want a whole number from 0, such as 57)", err)
 	}
+	*s = seedValue(n)
+	return nil
 }

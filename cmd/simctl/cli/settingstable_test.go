@@ -32,14 +32,14 @@ func row(what, goTest string, simctl [4]string) setting {
 
 var allSettings = []setting{
 	row("one seed", "~SIM_SEED=7~", inSimctl("~--seed 7~")),
-	row("many seeds", "~SIM_SEEDS=1-500~, ~Config.Seeds~", inSimctl("~--seeds 1-500~")),
-	row("500 alone means", "seeds 1 to 500", inSimctl("seed 500")),
+	row("many seeds", "~SIM_SEEDS=500~, ~Config.Seeds~", inSimctl("~--seeds 500~")),
+	row("some seeds", "~SIM_SEEDS=8,9,19-20~", inSimctl("~--seeds 8,9,19-20~")),
 	row("a limit in real time", "~SIM_TIME=10m~", inSimctl("~--for 10m~")),
 	row("a limit in CPU time", "~SIM_CPU_TIME=10m~", inSimctl("~--cpu-time 10m~")),
 	row("seeds in parallel", "~Config.Parallel~", inSimctl("~--jobs 4~")),
 	row("after a failure", "stops, unless ~SIM_KEEP_GOING=1~",
 		[4]string{"stops, unless ~--keep-going~", "stops, unless ~--keep-going~", "goes on, unless ~--failfast~", "stops, unless ~--keep-going~"}),
-	row("shrinks", "unless ~SIM_SHRINK=0~", [4]string{"with ~--shrink~", "with ~--shrink~", "always", "unless ~--no-explain~"}),
+	row("shrinks", "unless ~SIM_SHRINK=0~", [4]string{"with ~--shrink~", "unless ~--no-explain~", "always", "unless ~--no-explain~"}),
 	row("known causes", "known.txt beside its plans, unless ~SIM_KNOWN=0~", [4]string{"known.txt beside its plans, or ~--known FILE~", "~--known FILE~", 3: "~--known FILE~"}),
 	row("saved plans run first", "those in testdata/sim/TEST", [4]string{"those in testdata/sim/NAME, or ~--plans DIR~", "~--plans DIR~; with ~--test~, those of the test", 3: "~--plans DIR~"}),
 	row("a share of the seeds", "~SIM_SHARD=2/4~", [4]string{"~--shard 2/4~", "~--shard 2/4~", 3: "~--shard 2/4~"}),

@@ -71,7 +71,7 @@ func TestHuntReplacesNoOtherPlan(t *testing.T) {
 	in := fixtureIn(t, t.TempDir())
 	hunt := func(flags, want string) {
 		t.Helper()
-		r := in.run(strings.Fields("hunt broken --seeds 7 " + flags)...)
+		r := in.run(strings.Fields("hunt broken --seed 7 --no-explain " + flags)...)
 		files, _ := fs.Glob(os.DirFS(in.dir), "*/broken*")
 		if got := strings.ReplaceAll(strings.Join(files, " "), "broken-", ""); r.code != 1 || got != want {
 			t.Fatalf("%s: exit %d with %s, want 1 with %s\n%s", flags, r.code, got, want, r.stderr)
@@ -100,7 +100,7 @@ func TestHuntReplacesOnlyTheReportOfTheSameRun(t *testing.T) {
 	in := fixtureIn(t, t.TempDir())
 	hunt := func(flags, plan string) {
 		t.Helper()
-		if r := in.run(strings.Fields("hunt broken --seeds 7 " + flags)...); r.code != 1 || !strings.Contains(r.stdout, "replay "+filepath.FromSlash(plan)) {
+		if r := in.run(strings.Fields("hunt broken --seed 7 --no-explain " + flags)...); r.code != 1 || !strings.Contains(r.stdout, "replay "+filepath.FromSlash(plan)) {
 			t.Fatalf("%s: exit %d, want 1 and %s in\n%s%s", flags, r.code, plan, r.stdout, r.stderr)
 		}
 	}

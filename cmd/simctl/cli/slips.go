@@ -106,14 +106,14 @@ func insteadOfFlag(cmd *cobra.Command, flag string, s *scenarios.Scenario) strin
 	case slices.ContainsFunc(s.Params, func(p scenarios.Param) bool { return p.Name == flag }):
 		return fmt.Sprintf("it is a parameter of %s, so write --set %s=VALUE", s.Name, flag)
 	case flag == "seeds":
-		return fmt.Sprintf("it takes one --seed, and '%s hunt %s --seeds A-B' runs many", program, s.Name)
+		return fmt.Sprintf("it takes one --seed, and '%s hunt %s --seeds N' runs many", program, s.Name)
 	case faultWord.MatchString(flag) && offers(cmd, "run"):
 		return fmt.Sprintf("the seed chooses the faults. To choose them yourself, edit the plan that '%s run %s --out plan.yaml' writes", program, s.Name)
 	}
 	return ""
 }
 
-var seedRangeText = lazyregexp.New(`^\d+-\d+$`)
+var seedRangeText = lazyregexp.New(`^\d+([-,]\d+)+$`)
 
 func insteadOfArgument(cmd *cobra.Command, word string) string {
 	_, err := strconv.ParseUint(word, 10, 64)
@@ -121,7 +121,7 @@ func insteadOfArgument(cmd *cobra.Command, word string) string {
 	name, value, isSetting := strings.Cut(word, "=")
 	switch {
 	case isNumber && cmd.Flag("seeds") != nil:
-		return fmt.Sprintf("write --seed %s for that seed, or --seeds 1-%[1]s for so many", word)
+		return fmt.Sprintf("write --seed %s for that seed, or --seeds %[1]s for so many", word)
 	case isNumber && cmd.Flag("seed") != nil:
 		return "write --seed " + word
 	case seedRangeText.MatchString(word) && cmd.Flag("seeds") != nil:

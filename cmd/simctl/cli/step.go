@@ -21,7 +21,7 @@ import (
 
 // checkSteps complains about a flag that --interactive has no use for.
 func checkSteps(cmd *cobra.Command) error {
-	for _, name := range []string{"json", "html", "history", "events", "prose", "ascii", "node", "to"} {
+	for _, name := range []string{"json", "html", "history", "trace", "events", "prose", "ascii", "node", "to"} {
 		if cmd.Flags().Changed(name) {
 			return fmt.Errorf("--%s cannot be combined with --interactive", name)
 		}

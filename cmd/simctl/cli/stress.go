@@ -167,7 +167,7 @@ func (f *stressFlags) add(cmd *cobra.Command) {
 	flags.BoolVar(&f.opt.Unpaced, "unpaced", false, "let the clerks and RPCs of a course lab run as fast as they can, which can take hours")
 	flags.StringVar(&f.html, "html", "", "write the servers of the run, or of the first failure, to `FILE` as an HTML report with a player")
 	flags.StringVar(&f.run, "run", "", "only the tests that match this `REGEX`, as in go test")
-	flags.Var(&f.seeds, "seeds", "the seeds to run for each test; a course lab gets at most 1-8 without this flag")
+	flags.Var(&f.seeds, "seeds", "the seeds to run for each test, such as 500, 1-500 or 8,9,19-20; a course lab gets at most 1-8 without this flag")
 	flags.DurationVar(&f.limit, "for", 0, "stop after this much time, such as 30s or 10m; without --seeds, start at seed 1")
 	addCPUTime(flags, &f.cpuTime)
 	flags.IntVarP(&f.workers, "jobs", "j", defaultWorkers(), "the number of parallel runs")
@@ -296,7 +296,7 @@ func (a *app) stressSweep(ctx context.Context, all []*stress.Selection, f *stres
 	seeds := bar.phase(func() progress { return a.stressProgress(f, f.title(), "run", total) })
 	examining := bar.phase(func() progress { return a.stressProgress(f, f.title()+": examining failures", "further run", 0) })
 	a.signals.graceful.Store(true)
-	sweep := stress.Sweep{Packages: all, From: f.seeds.from, To: f.seeds.to, Stalls: f.stalls, For: f.limit, CPUTime: f.cpuTime, Workers: f.workers, Progress: seeds, Examining: examining}
+	sweep := stress.Sweep{Packages: all, From: f.seeds.from, To: f.seeds.to, Gaps: f.seeds.gaps, Stalls: f.stalls, For: f.limit, CPUTime: f.cpuTime, Workers: f.workers, Progress: seeds, Examining: examining}
 	sweep.DefaultSeeds = !slices.ContainsFunc([]string{"seeds", "for", "cpu-time"}, f.set.Changed)
 	total = plannedRuns(&sweep)
 	sweep.Shrinking = func(failures int) {
@@ -317,11 +317,11 @@ func (a *app) stressSweep(ctx context.Context, all []*stress.Selection, f *stres
 
 // plannedRuns counts the seeds of all tests, or returns 0 if there are too many.
 func plannedRuns(s *stress.Sweep) (total uint64) {
-	if s.To-s.From >= math.MaxUint32 {
+	if s.Gaps.Index(s.From, s.To) >= math.MaxUint32 {
 		return 0
 	}
 	for _, p := range s.Packages {
-		total += uint64(len(p.Tests)) * (s.LastSeed(p) - s.From + 1)
+		total += uint64(len(p.Tests)) * (s.Gaps.Index(s.From, s.LastSeed(p)) + 1)
 	}
 	return total
 }

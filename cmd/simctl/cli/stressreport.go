@@ -54,7 +54,6 @@ func (a *app) reportStress(reports []*stress.Report, f *stressFlags) error {
 	if f.Events {
 		return cmp.Or(exported, status(v.exit))
 	}
-	v.hint = f.seeds.countHint()
 	if slices.ContainsFunc(reports, func(r *stress.Report) bool { return r.Runs > 0 && r.To != nil && *r.To < f.seeds.to }) {
 		v.hint = fmt.Sprintf("a course lab gets seeds 1-%d; for more, add --seeds 1-100 or --for 10m", stress.LabSeeds)
 	}

@@ -20,6 +20,7 @@ const leastWidth, mostWidth = 60, 1000
 
 // viewFlags say how to tell a run.
 type viewFlags struct {
+	trace    bool // this or another of them was given
 	width    int
 	from, to time.Duration
 	nodes    []string
@@ -31,6 +32,7 @@ type viewFlags struct {
 }
 
 func (v *viewFlags) add(cmd *cobra.Command) {
+	cmd.Flags().BoolVar(&v.trace, "trace", false, "print the trace before the verdict")
 	cmd.Flags().IntVar(&v.width, "width", 0, "the width of the transcript in columns (default the terminal's, or 110)")
 	cmd.Flags().DurationVar(&v.from, "from", 0, "start at this virtual time, such as 1.5s")
 	cmd.Flags().DurationVar(&v.to, "to", 0, "stop at this virtual time (default the end)")
@@ -40,9 +42,10 @@ func (v *viewFlags) add(cmd *cobra.Command) {
 	cmd.Flags().BoolVar(&v.prose, "prose", false, "print sentences instead of columns")
 }
 
-// check says what is wrong with the flags.
+// check says what is wrong with the flags. Each of them implies --trace.
 func (v *viewFlags) check(cmd *cobra.Command) error {
 	changed := cmd.Flags().Changed
+	v.trace = v.trace || v.ascii || v.prose || v.events || slices.ContainsFunc([]string{"from", "to", "node", "width"}, changed)
 	switch {
 	case changed("width") && (v.width < leastWidth || v.width > mostWidth):
 		return fmt.Errorf("--width %d: want %d to %d columns", v.width, leastWidth, mostWidth)

@@ -20,8 +20,9 @@ type versionDocument struct {
 func (a *app) version() *cobra.Command {
 	var asJSON bool
 	cmd := &cobra.Command{
-		Use:   "version",
-		Short: "Show the version of this build",
+		Use:     "version",
+		Short:   "Show the version of this build",
+		Example: "  simctl version --json",
 		Long: `Show the version of distsim and the ID of this build. A build between two releases shows
 the next version.
 

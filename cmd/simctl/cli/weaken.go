@@ -59,7 +59,7 @@ control fails, 2 usage error, 130 interrupted.`,
 	cmd.Flags().StringSliceVar(&f.only, "only", nil, "apply only the weakening with this `NAME`; separate several with commas")
 	cmd.Flags().IntVarP(&f.workers, "jobs", "j", f.workers, "the number of parallel runs")
 	cmd.Flags().Lookup("jobs").DefValue = "one per processor"
-	cmd.Flags().StringVar(&f.out, "out", "", "write the first failing plan of each weakening into this `DIR`, named SCENARIO-WEAKENING.yaml")
+	cmd.Flags().StringVarP(&f.out, "out", "o", "", "write the first failing plan of each weakening into this `DIR`, named SCENARIO-WEAKENING.yaml")
 	a.addBudget(cmd)
 	cmd.Flags().BoolVar(&f.json, "json", false, "print one JSON document")
 	return cmd
@@ -86,13 +86,13 @@ func (a *app) weakenBy(ctx context.Context, name string, f *weakenFlags) error {
 	}
 	bar := a.progress("weaken "+s.Label, "seed", f.seeds.count())
 	a.signals.graceful.Store(true)
-	w := scenarios.Weaken{Scenario: s.Scenario, Params: f.set, Only: f.only, From: f.seeds.from, To: f.seeds.to, Workers: f.workers, Progress: bar.update}
+	w := scenarios.Weaken{Scenario: s.Scenario, Params: f.set, Only: f.only, From: f.seeds.from, To: f.seeds.to, Gaps: f.seeds.gaps, Workers: f.workers, Progress: bar.update}
 	r, err := w.Run(ctx)
 	bar.stop()
 	if err != nil {
 		return err
 	}
-	err = a.conclude(s.Label+", "+f.seeds.heading(), verdict{exit: r.Exit(), reason: weakenReason(r), hint: f.seeds.countHint()}, f.json, r, func() { a.out.printf("\n%s", r.Text()) })
+	err = a.conclude(s.Label+", "+f.seeds.heading(), verdict{exit: r.Exit(), reason: weakenReason(r)}, f.json, r, func() { a.out.printf("\n%s", r.Text()) })
 	if err := a.saveWeakened(f.out, s.Name, r); err != nil {
 		return in("--out", err)
 	}

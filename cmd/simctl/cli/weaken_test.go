@@ -66,7 +66,7 @@ func TestWeakenRefuses(t *testing.T) {
 // A quorum that is too small is noticed, and the plan of a disk that forgets replays.
 func TestWeakenRaft(t *testing.T) {
 	in := &invocation{t: t, dir: t.TempDir(), real: true}
-	r := in.run("weaken", "raft", "--seeds", "3", "--only", "erased-disk,smaller-quorum", "--json", "--out", "weakened")
+	r := in.run("weaken", "raft", "--seed", "3", "--only", "erased-disk,smaller-quorum", "--json", "--out", "weakened")
 	doc := decode[weakenDocument](t, r.stdout)
 	if r.code != 0 || doc.Scenario != "raft" || doc.Ran != 1 || doc.Control.Noticed != 0 || len(doc.Weakenings) != 2 {
 		t.Fatalf("exit %d:\n%s%s", r.code, r.stdout, r.stderr)
@@ -76,7 +76,7 @@ func TestWeakenRaft(t *testing.T) {
 			t.Errorf("%s: noticed in %d runs, first in seed %v", w.Name, w.Noticed, w.First)
 		}
 	}
-	if r := in.run("replay", "weakened/raft-erased-disk.yaml"); r.code != 0 || !strings.Contains(r.stdout, "VIOLATED") {
+	if r := in.run("replay", "weakened/raft-erased-disk.yaml", "--trace"); r.code != 0 || !strings.Contains(r.stdout, "VIOLATED") {
 		t.Errorf("replay: exit %d\n%s", r.code, r.stderr)
 	}
 }

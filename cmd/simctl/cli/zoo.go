@@ -30,7 +30,8 @@ type zooFlags struct {
 	cpu      time.Duration
 	out      string
 	build    string
-	list     bool
+	all      bool
+	list     bool // neither names nor --all
 	json     bool
 	blackBox bool
 	within   uint64
@@ -43,7 +44,7 @@ func (a *app) zoo() *cobra.Command {
 		Short: "Reintroduce a published bug and hunt for it",
 		Long: `Known bugs are kept as patches to the correct code, in ` + zoo.Dir + `. Most were reported
 in real code; the others come from the literature or are close to a report. Without
-names, all of them are hunted.
+names, zoo lists them; --all hunts them all.
 
 Each patch is applied in a build overlay, so the sources do not change. The patched simctl
 hunts from several base seeds (1, 1000001, 2000001 and so on) until the first unexpected
@@ -56,14 +57,14 @@ number of seeds to the first failure, so more than half of the hunts must find t
 A hunt stops once it cannot change the median. A bug whose patch has the header
 InvariantOnly is reported as such, and not hunted.
 
-Except for --list, this needs the go command and the sources. It looks for them in --root,
+Except for the list, this needs the go command and the sources. It looks for them in --root,
 in the current module or its dependencies, and where this simctl was built.
 
 Exit status: 0 every bug was found from every base seed (with --black-box: from most)
 and the controls pass, 1 otherwise, 2 usage error, 130 interrupted.`,
-		Example: `  simctl zoo --list                   the bugs
+		Example: `  simctl zoo                          list the bugs
   simctl zoo 24 late-prepare          two of them
-  simctl zoo --out found              all, with the plans that found them
+  simctl zoo --all --out found        all, with the plans that found them
   simctl zoo --black-box 3 9          median seeds without invariants
   simctl zoo ./mine.patch --bases 1   a patch that you are writing
   simctl zoo 24 --build /tmp/buggy    a simctl with the bug, to hunt it yourself`,
@@ -71,7 +72,8 @@ and the controls pass, 1 otherwise, 2 usage error, 130 interrupted.`,
 			if f.blackBox && !cmd.Flags().Changed("bases") {
 				f.bases = blackBoxBases
 			}
-			if err := f.check(); err != nil {
+			f.list = len(args) == 0 && !f.all
+			if err := f.check(cmd, args); err != nil {
 				return err
 			}
 			return a.visitZoo(cmd.Context(), args, f)
@@ -84,14 +86,14 @@ and the controls pass, 1 otherwise, 2 usage error, 130 interrupted.`,
 	cmd.Flags().BoolVar(&f.blackBox, "black-box", false, "hunt without invariants and scripted faults, and report medians")
 	cmd.Flags().Uint64Var(&f.within, "within", 0, "with --black-box: only check that each median is at most `N` seeds")
 	cmd.Flags().DurationVar(&f.cpu, "cpu", time.Minute, "the CPU time limit for the hunt from one base seed")
-	cmd.Flags().StringVar(&f.out, "out", "", "write the plans that found the bugs into this `DIR`, named NAME-SEED.yaml")
+	cmd.Flags().StringVarP(&f.out, "out", "o", "", "write the plans that found the bugs into this `DIR`, named NAME-SEED.yaml")
 	cmd.Flags().StringVar(&f.build, "build", "", "only build a simctl that has the bug, and write it to `FILE`")
-	cmd.Flags().BoolVar(&f.list, "list", false, "only list the bugs")
+	cmd.Flags().BoolVar(&f.all, "all", false, "hunt all bugs")
 	cmd.Flags().BoolVar(&f.json, "json", false, "print one JSON document")
 	return cmd
 }
 
-func (f *zooFlags) check() error {
+func (f *zooFlags) check(cmd *cobra.Command, args []string) error {
 	switch {
 	case f.bases < 1 || f.bases > maxBases:
 		return fmt.Errorf("--bases %d: want 1 to %d base seeds", f.bases, maxBases)
@@ -99,8 +101,14 @@ func (f *zooFlags) check() error {
 		return fmt.Errorf("--cpu %v: want a positive duration, such as 60s", f.cpu)
 	case f.within > 0 && !f.blackBox:
 		return errors.New("--within limits the median of black-box hunts; add --black-box")
-	case f.blackBox && (f.list || f.build != ""):
-		return errors.New("--black-box applies to hunts; omit it with --list and --build")
+	case f.blackBox && f.build != "":
+		return errors.New("--black-box applies to hunts; omit it with --build")
+	case f.build == standardOutput:
+		return errors.New("--build: want a file, such as ./buggy")
+	case f.all && len(args) > 0:
+		return errors.New("--all hunts every bug; omit it, or the names")
+	case f.list && slices.ContainsFunc([]string{"bases", "black-box", "cpu", "out", "build"}, cmd.Flags().Changed):
+		return errors.New("without names, zoo only lists the bugs; name some, or add --all")
 	case f.main == "":
 		return errors.New("--main: want a package, such as ./cmd/simctl")
 	}
@@ -238,7 +246,7 @@ func (a *app) bug(root, name string) ([]*zoo.Patch, error) {
 		names = append(names, p.Short())
 	}
 	if found == nil {
-		return nil, fmt.Errorf("the zoo has no %q%s; 'simctl zoo --list' lists the bugs", name, scenarios.Suggest(name, names))
+		return nil, fmt.Errorf("the zoo has no %q%s; 'simctl zoo' lists the bugs", name, scenarios.Suggest(name, names))
 	}
 	return found, nil
 }

@@ -111,7 +111,7 @@ func TestSweepZoo(t *testing.T) {
 		"zoo-found":     {"zoo", "forgets", "birds/fine.patch", "--main", ".", "--bases", "2"},
 		"zoo-missed":    {"zoo", "1", "harmless", "3-other", "--main", ".", "--bases", "2", "--cpu", "150ms"},
 		"zoo-black-box": {"zoo", "1", "harmless", "3-other", "birds/hidden.patch", "--main", ".", "--black-box", "--bases", "3", "--within", "30"},
-		"zoo-list":      {"zoo", "--list"},
+		"zoo-list":      {"zoo"},
 	} {
 		r := fixtureIn(t, dir).run(args...)
 		if name != "zoo-list" {
@@ -248,7 +248,7 @@ func TestZooControl(t *testing.T) {
 // The list is an array of what the patch files say.
 func TestZooList(t *testing.T) {
 	dir := zooOf(t)
-	all := decode[[]bugFacts](t, fixtureIn(t, dir).run("zoo", "--list", "--json", "--root", filepath.Join(dir, "birds")).stdout)
+	all := decode[[]bugFacts](t, fixtureIn(t, dir).run("zoo", "--json", "--root", filepath.Join(dir, "birds")).stdout)
 	if len(all) != 5 || all[1].Zoo != 2 || all[1].Scenario != "calm" || len(all[1].Breaks) != 2 || all[1].Set == nil {
 		t.Errorf("got %+v", all)
 	}
@@ -257,7 +257,7 @@ func TestZooList(t *testing.T) {
 // Without a checkout the list is what this build has; a hunt needs sources.
 func TestZooOutsideACheckout(t *testing.T) {
 	in := &invocation{t: t, dir: t.TempDir(), real: true}
-	all := decode[[]bugFacts](t, in.run("zoo", "--list", "--json").stdout)
+	all := decode[[]bugFacts](t, in.run("zoo", "--json").stdout)
 	files, err := filepath.Glob("../../../testdata/zoo/*.patch")
 	if err != nil || len(all) != len(files) || len(all) == 0 {
 		t.Fatalf("%d bugs are listed, and the checkout has %d (%v)", len(all), len(files), err)
@@ -265,7 +265,7 @@ func TestZooOutsideACheckout(t *testing.T) {
 	refuses(t, in.run("zoo", "24", "--root", "."), "change into a checkout")
 
 	in.write("go.mod", "module example.org/own\n\ngo 1.26\n")
-	if own := in.run("zoo", "--list"); own.code != 0 || !strings.Contains(own.stdout, "coord-amnesia") {
+	if own := in.run("zoo"); own.code != 0 || !strings.Contains(own.stdout, "coord-amnesia") {
 		t.Errorf("in another module: exit %d\n%s%s", own.code, own.stdout, own.stderr)
 	}
 	refuses(t, in.run("zoo", "24", "--root", "."), "change into a checkout")
@@ -279,20 +279,22 @@ func TestZooRefuses(t *testing.T) {
 		{"zoo --bases 101", "want 1 to 100 base seeds"},
 		{"zoo --cpu 0s", "want a positive duration"},
 		{"zoo --within 5", "add --black-box"},
-		{"zoo --black-box --list", "omit it with --list and --build"},
+		{"zoo 1 --black-box --build b", "omit it with --build"},
+		{"zoo --black-box", "name some, or add --all"},
+		{"zoo 1 --all", "omit it, or the names"},
 		{"zoo --main=", "want a package"},
 		{"zoo forgest", `the zoo has no "forgest" (did you mean "forgets"?)`},
 		{"zoo 99", `the zoo has no "99"`},
 		{"zoo nowhere.patch", "nowhere.patch"},
 		{"zoo birds/unknown.patch", `birds/unknown.patch:4: there is no scenario "clam" (did you mean "calm"?)`},
 		{"zoo birds/stale.patch", `birds/stale.patch no longer applies: main.go, hunk 1 (@@ -11,5 +11,5 @@): line 12 is "\tfailsAt  = 0", where the patch has "\tfailsAt  = 1"`},
-		{"zoo --root birds --list birds/unknown.patch", "there is no scenario"},
+		{"zoo --root birds birds/unknown.patch", "there is no scenario"},
 		{"zoo --root nowhere", "nowhere is not a directory"},
 		{"zoo 1 --out go.mod", "--out: go.mod is not a directory"},
 	} {
 		t.Run(tt.args, func(t *testing.T) { refuses(t, fixtureIn(t, dir).run(strings.Fields(tt.args)...), tt.want) })
 	}
-	t.Run("outside", func(t *testing.T) { refuses(t, on(t, "zoo"), "this folder belongs to no module") })
+	t.Run("outside", func(t *testing.T) { refuses(t, on(t, "zoo", "--all"), "this folder belongs to no module") })
 	for args, want := range map[string]string{
 		"zoo uncompiled --main .": "5-uncompiled.patch does not compile: ",
 		"zoo 1 --main ./nowhere":  "directory not found",

@@ -158,7 +158,7 @@ func findSteps(r *run.Result, lines string, end uint64) ([]story.Step, error) {
 		})
 		if i < 0 {
 			return nil, fmt.Errorf("`%s` matches no record between the previous step and the verdict; "+
-				"kinds include send, deliver, timer, crash, boot, pause, resume, fault and heal, and 'simctl replay' prints the trace", m[0])
+				"kinds include send, deliver, timer, crash, boot, pause, resume, fault and heal, and 'simctl replay --trace' prints the trace", m[0])
 		}
 		steps = append(steps, story.Step{AtNS: int64(rest[i].At), Record: rest[i].Seq, Text: caption, Map: teller.Map(rest[i].Seq)})
 		rest = rest[i+1:]

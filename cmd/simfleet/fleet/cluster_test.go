@@ -114,7 +114,7 @@ func TestSweepSecondDeliveryShowsNondeterminism(t *testing.T) {
 	_, url := h.server("s", -1, "", "")
 	g := h.gate("30")
 	h.start(worker, url)
-	watcher := h.start("simfleet hunt dice --for 1h --keep-going --set leak=30 --lease 3s --nats %s", url)
+	watcher := h.start("simfleet hunt dice --for 1h --keep-going --no-explain --set leak=30 --lease 3s --nats %s", url)
 	frozen, pass := g.next()
 	h.ok(frozen.Process.Signal(syscall.SIGSTOP))
 	h.start(worker, url)
@@ -131,7 +131,7 @@ func TestSweepARangeThatKillsWorkers(t *testing.T) {
 	sweep.Only(t)
 	h := newHarness(t)
 	_, url := h.server("s", -1, "", "")
-	watcher := h.start("simfleet hunt dice --seeds 1-40 --keep-going --set exit=21 --lease 3s --nats %s", url)
+	watcher := h.start("simfleet hunt dice --seeds 1-40 --keep-going --no-explain --set exit=21 --lease 3s --nats %s", url)
 	for range 5 {
 		h.start(worker+" -j 2", url).exits(9, "")
 	}

@@ -47,6 +47,7 @@ func TestBadUsage(t *testing.T) {
 	h.write("file", "")
 	for line, want := range map[string]string{
 		"hunt dise":                          `did you mean "dice"`,
+		"hunt dice --seeds 1,3":              "a count or one range",
 		"hunt dice --resume":                 "simfleet resume ID",
 		"hunt dice --lease 1s":               "at least 3s",
 		"hunt dice --nats=":                  "want a URL",
@@ -108,5 +109,5 @@ func TestSweepMillionSeeds(t *testing.T) {
 	sweep.Only(t)
 	seeds := testlevel.Pick(t, 0, 100_000, 1_000_000)
 	want := fmt.Sprintf(`(?s) of %s seeds\n.*seeds +1-%d\n`, phrase.Thousands(seeds), seeds)
-	newHarness(t).start("simfleet hunt dice --seeds 1-%d --keep-going", seeds).exits(1, want)
+	newHarness(t).start("simfleet hunt dice --seeds 1-%d --keep-going --no-explain", seeds).exits(1, want)
 }

@@ -56,7 +56,7 @@ func (h *harness) readmeModule(statement string) {
 
 const (
 	ofReadme    = " --test ./.TestRegister"
-	readmeHunt  = "simfleet hunt --seeds 2-1000 --lease 3s --nats %s" + ofReadme // seed 1 also runs when the test starts
+	readmeHunt  = "simfleet hunt --seeds 2-1000 --no-explain --lease 3s --nats %s" + ofReadme // seed 1 also runs when the test starts
 	readmeFails = `FAIL, seed \d+ violates linearizable`
 )
 

@@ -48,6 +48,7 @@ The server keeps all results: after Ctrl-C or a crash, use 'simfleet resume'.`
 
 func (f *fleet) resume() *cobra.Command {
 	cmd := leased(withJobs(&cobra.Command{Use: "resume ID", Short: "Resume a stopped hunt, or take over a running one"}))
+	cmd.Example = "  simfleet resume ID --nats nats://hub"
 	cmd.Long = `Resume a stopped hunt, or take over a running one, and report the whole hunt.
 Use the build and the --nats or --store that it started with;
 'simfleet status' lists the IDs. Seeds that killed their workers are tried again.`
@@ -81,6 +82,7 @@ Use the build and the --nats or --store that it started with;
 
 func (f *fleet) results() *cobra.Command {
 	cmd := &cobra.Command{Use: "results ID", Short: "Report what a hunt has found so far, and fetch its plans"}
+	cmd.Example = "  simfleet results ID --shrink --nats nats://hub"
 	cmd.Long = `Report what a hunt has found, and fetch its plans. An unfinished hunt is
 reported as interrupted, with exit code 130.
 

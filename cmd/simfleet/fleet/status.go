@@ -16,9 +16,10 @@ import (
 func (f *fleet) status() *cobra.Command {
 	var asJSON bool
 	cmd := &cobra.Command{
-		Use:   "status [ID]",
-		Short: "Show the progress of hunts, and list the workers",
-		Args:  cobra.MaximumNArgs(1),
+		Use:     "status [ID]",
+		Short:   "Show the progress of hunts, and list the workers",
+		Example: "  simfleet status --nats nats://hub",
+		Args:    cobra.MaximumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			hunts, err := f.chosen(cmd.Context(), args)
 			if err != nil {
@@ -105,7 +106,7 @@ func (f *fleet) forget() *cobra.Command {
 
 // onHunt is a command that does something to one hunt, and says what that is now.
 func (f *fleet) onHunt(use, short string, do func(context.Context, *work.Hunt) (string, error)) *cobra.Command {
-	return f.served(&cobra.Command{Use: use, Short: short, RunE: func(cmd *cobra.Command, args []string) error {
+	return f.served(&cobra.Command{Use: use, Short: short, Example: "  simfleet " + use + " --nats nats://hub", RunE: func(cmd *cobra.Command, args []string) error {
 		if len(args) != 1 {
 			return fmt.Errorf("%s needs one hunt's ID; 'simfleet status' lists them", cmd.CommandPath())
 		}

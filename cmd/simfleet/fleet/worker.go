@@ -16,8 +16,9 @@ const mostJobs = 1024
 
 func (f *fleet) worker() *cobra.Command {
 	cmd := f.served(withJobs(&cobra.Command{
-		Use:   "worker --nats URL",
-		Short: "Run seeds for all hunts of this build",
+		Use:     "worker --nats URL",
+		Short:   "Run seeds for all hunts of this build",
+		Example: "  simfleet worker --nats nats://hub",
 		Long: `Run seeds for all hunts of this build, until Ctrl-C or SIGTERM; unfinished seeds
 then go to another worker immediately. A worker stores nothing on disk.
 

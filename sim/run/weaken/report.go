@@ -13,8 +13,9 @@ type Report struct {
 	Scenario    string `json:"scenario,omitempty"`
 	From        uint64 `json:"from"`
 	To          uint64 `json:"to"`
-	Ran         uint64 `json:"ran"`     // seeds, each with all weakenings
-	Control     Row    `json:"control"` // nothing was taken away
+	Seeds       string `json:"seeds,omitempty"` // the list, if it has gaps
+	Ran         uint64 `json:"ran"`             // seeds, each with all weakenings
+	Control     Row    `json:"control"`         // nothing was taken away
 	Weakenings  []Row  `json:"weakenings"`
 	Interrupted bool   `json:"interrupted,omitempty"`
 }

@@ -20,8 +20,9 @@ type Test struct {
 	Params     []faults.Param
 	Options    run.Options // of each run; its World is not used
 	Weakenings []Weakening
-	From, To   uint64 // seeds, inclusive
-	Workers    int    // worlds that run at once
+	From, To   uint64    // seeds, inclusive
+	Gaps       hunt.Gaps // between them; it is not part of the API
+	Workers    int       // worlds that run at once
 	Progress   func(seeds uint64)
 }
 
@@ -32,18 +33,21 @@ func (t *Test) Run(ctx context.Context) (*Report, error) {
 	}
 	defer debug.SetGCPercent(debug.SetGCPercent(400)) // short-lived worlds: trade memory for time
 	r := &Report{Scenario: t.Scenario, From: t.From, To: t.To, Control: Row{Name: "control", Shows: "no assumption is removed", By: []Property{}}}
+	if t.Gaps != nil {
+		r.Seeds = t.Gaps.Text(t.From, t.To)
+	}
 	for i := range t.Weakenings {
 		x := &t.Weakenings[i]
 		r.Weakenings = append(r.Weakenings, Row{Name: x.Name, Shows: x.Shows, Tolerated: x.Tolerated, By: []Property{}, allow: x.Allow, idle: x.Idle})
 	}
 	err := t.loop(r).Run(ctx)
-	r.Interrupted = ctx.Err() != nil && r.Ran-1 != t.To-t.From
+	r.Interrupted = ctx.Err() != nil && r.Ran-1 != t.Gaps.Index(t.From, t.To)
 	return r, err
 }
 
 // loop enters the seeds into a report in order, so an interrupted test covers the first ones without gaps.
 func (t *Test) loop(r *Report) *hunt.Loop[[]*outcome] {
-	l := &hunt.Loop[[]*outcome]{From: t.From, To: t.To, Workers: t.Workers}
+	l := &hunt.Loop[[]*outcome]{From: t.From, To: t.To, Gaps: t.Gaps, Workers: t.Workers}
 	l.Worker = func() func(uint64) ([]*outcome, error) {
 		world := sim.New(sim.Config{})
 		return func(seed uint64) ([]*outcome, error) { return t.seed(world, seed) }
@@ -83,6 +87,9 @@ func (t *Test) seed(w *sim.World, seed uint64) ([]*outcome, error) {
 	}
 	if all[0] = first; first.by != "" {
 		return all, nil
+	}
+	if t.Gaps != nil {
+		r.Seeds = t.Gaps.Text(t.From, t.To)
 	}
 	for i := range t.Weakenings {
 		x := &t.Weakenings[i]

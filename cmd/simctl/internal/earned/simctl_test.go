@@ -85,7 +85,7 @@ func (s subject) simctl(t *testing.T, f flaw, args ...string) (stdout string, co
 
 func (s subject) hunt(t *testing.T, f flaw, args ...string) (stdout string, code int) {
 	t.Helper()
-	return s.simctl(t, f, slices.Concat([]string{"hunt", "--out", t.TempDir()}, s.args, args)...)
+	return s.simctl(t, f, slices.Concat([]string{"hunt", "--no-explain", "--out", t.TempDir()}, s.args, args)...)
 }
 
 func bothSubjects(t *testing.T, test func(t *testing.T, s subject, isGoTest bool)) {

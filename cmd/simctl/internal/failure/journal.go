@@ -210,7 +210,8 @@ func (j *journal) covered() string {
 	if shard.Step() > 1 {
 		return hunt.ShardRuns{{Shard: shard, From: j.from, Ran: j.last.Ran}}.Seeds()
 	}
-	return fmt.Sprintf("%d-%d", j.from, j.from+j.last.Ran-1)
+	gaps := j.finds.Hunt.Simctl.Gaps
+	return gaps.Text(j.from, gaps.At(j.from, j.last.Ran-1))
 }
 
 // write replaces the file. A hunt goes on without it, and says so once.

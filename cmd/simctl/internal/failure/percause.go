@@ -60,7 +60,6 @@ func (f *Finds) Selected(rep *scenarios.HuntReport) []*scenarios.Failure {
 // Interrupted, it lists those that it has. One worker at a time calls progress.
 func (f *Finds) ProcessAll(ctx context.Context, rep *scenarios.HuntReport, shrink bool, workers int, progress func(done uint64)) error {
 	all := f.Selected(rep)
-	causes := len(rep.Causes) + len(FurtherCauses(rep)) + len(rep.Known)
 	entries, done := make([]page.Entry, len(all)), uint64(0)
 	var g errgroup.Group
 	g.SetLimit(workers)
@@ -69,10 +68,7 @@ func (f *Finds) ProcessAll(ctx context.Context, rep *scenarios.HuntReport, shrin
 			if ctx.Err() != nil {
 				return nil
 			}
-			o := Options{Shrink: shrink, Search: reduce.Options{Width: workers / len(all)}}
-			if causes > 1 && !f.Hunt.OtherBuild { // it could shrink to another
-				o.Cause = x.Names().Narrow
-			}
+			o := Options{Shrink: shrink, Cause: f.causeToKeep(rep, x), Search: reduce.Options{Width: workers / len(all)}}
 			entries[i], err = f.entry(ctx, x, o)
 			f.mu.Lock()
 			defer f.mu.Unlock()
@@ -93,6 +89,21 @@ func (f *Finds) ProcessAll(ctx context.Context, rep *scenarios.HuntReport, shrin
 		return cmp.Or(err, WriteMatrix(f.HTML, f.Subject.Title+": "+m.Headline(), m, entries))
 	}
 	return cmp.Or(err, f.writeIndex(rep, entries))
+}
+
+// causeToKeep is that of a failure, if it could shrink to another cause of the hunt.
+func (f *Finds) causeToKeep(rep *scenarios.HuntReport, x *scenarios.Failure) string {
+	if len(rep.Causes)+len(FurtherCauses(rep))+len(rep.Known) > 1 && !f.Hunt.OtherBuild {
+		return x.Names().Narrow
+	}
+	return ""
+}
+
+// Shrink saves the shrunk plan of one failure, and writes no report.
+func (f *Finds) Shrink(ctx context.Context, rep *scenarios.HuntReport, x *scenarios.Failure, search reduce.Options) error {
+	plain := &Finds{Subject: f.Subject, Hunt: f.Hunt, Dir: f.Dir}
+	_, err := plain.entry(ctx, x, Options{Shrink: true, Cause: f.causeToKeep(rep, x), Search: search})
+	return err
 }
 
 // entry runs a find again and processes it. It returns its line of the index, if it has a report.

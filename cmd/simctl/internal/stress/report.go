@@ -29,7 +29,8 @@ type Report struct {
 	Version     int          `json:"version"`
 	Package     string       `json:"package"`
 	From        uint64       `json:"from"`
-	To          *uint64      `json:"to"` // null: the range has no end
+	To          *uint64      `json:"to"`              // null: the range has no end
+	Seeds       string       `json:"seeds,omitempty"` // the list, if it has gaps
 	Runs        uint64       `json:"runs"`
 	Further     FurtherRuns  `json:"further_runs"`
 	Tests       []TestReport `json:"tests"`
@@ -135,6 +136,9 @@ func (s *Sweep) reports(ctx context.Context, tallies []*tally, took time.Duratio
 	for _, p := range s.Packages {
 		to := s.LastSeed(p)
 		r := &Report{Version: Version, Package: p.ImportPath, From: s.From, To: &to, Tests: []TestReport{}, Interrupted: ctx.Err() != nil, WallNS: int64(took)}
+		if s.Gaps != nil {
+			r.Seeds = s.Gaps.Text(s.From, to)
+		}
 		for _, t := range tallies {
 			if t.pkg == p {
 				r.Runs, r.Tests = r.Runs+t.runs, append(r.Tests, t.reports(s.Stalls)...)

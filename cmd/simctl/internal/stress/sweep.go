@@ -20,6 +20,7 @@ import (
 type Sweep struct {
 	Packages []*Selection
 	From, To uint64
+	Gaps     hunt.Gaps // between them
 	Stalls   Stalls
 	For      time.Duration // of wall time for the seeds; 0: no limit
 	CPUTime  time.Duration // likewise
@@ -118,7 +119,7 @@ func (s *Sweep) Run(ctx context.Context) ([]*Report, error) {
 	}
 	quiet := s.repeatProgress(time.Tick(repeatEvery))
 	defer quiet()
-	last := s.From + min(s.To-s.From, firstSeeds-1)
+	last := s.Gaps.At(s.From, min(s.Gaps.Index(s.From, s.To), firstSeeds-1))
 	if err := s.seeds(ctx, tallies, s.From, last); err != nil {
 		return nil, err
 	}
@@ -135,7 +136,7 @@ func (s *Sweep) Run(ctx context.Context) ([]*Report, error) {
 	s.stopped = slices.ContainsFunc(failures(tallies), func(g *group) bool { return g.pkg.FailFast })
 	if last < s.To {
 		s.setExamining(false)
-		if err := s.seeds(ctx, tallies, last+1, s.To); err != nil {
+		if err := s.seeds(ctx, tallies, s.Gaps.Skip(last+1), s.To); err != nil {
 			return nil, err
 		}
 		s.setExamining(true)
@@ -238,7 +239,7 @@ func (s *Sweep) seeds(ctx context.Context, tallies []*tally, from, to uint64) er
 	}
 	jobs := func(yield func(job) bool) {
 		open := slices.Clone(tallies)
-		for seed, more := from, true; more && len(open) > 0; seed, more = seed+1, seed < to {
+		for seed, more := from, true; more && len(open) > 0; seed, more = s.Gaps.Skip(seed+1), seed < to {
 			open = slices.DeleteFunc(open, func(t *tally) bool { return seed > s.LastSeed(t.pkg) || s.over(ctx, t) })
 			for _, t := range open {
 				if !yield(job{t, seed}) {

@@ -116,7 +116,7 @@ func (t *toolchain) emulator() []string {
 // output returns what a command prints. Its error is the command's own message, if there is one.
 func output(dir string, env []string, name string, args ...string) (out, notes []byte, err error) {
 	cmd := child.Command(context.Background(), dir, name, args...)
-	cmd.Env = append(cmd.Environ(), env...)
+	cmd.Env = child.WithoutJSON(append(cmd.Environ(), env...))
 	cmd.OwnTemp = !slices.ContainsFunc(env, func(v string) bool { return strings.HasPrefix(v, "GOTMPDIR=") })
 	var problems bytes.Buffer
 	cmd.Stderr = &problems

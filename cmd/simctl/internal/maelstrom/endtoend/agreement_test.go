@@ -167,7 +167,7 @@ func TestThePlanOfTheManualRuns(t *testing.T) {
 	for block := range slices.Values(blocks) {
 		path := filepath.Join(t.TempDir(), "plan.yaml")
 		write(t, path, string(block[1]))
-		if out, status := simctl(t, "replay", path); status != 0 || !strings.Contains(out, "read(final) -> [2]") {
+		if out, status := simctl(t, "replay", path, "--trace"); status != 0 || !strings.Contains(out, "read(final) -> [2]") {
 			t.Errorf("exit status %d:\n%s", status, out)
 		}
 	}

@@ -84,7 +84,7 @@ func TestOtherCommandsTakeThePlanOfAFailure(t *testing.T) {
 	if !regexp.MustCompile(`(?s)bin: testdata/maelstrom/bad,.*hash: "?\w{32}.*echo: \{node: n0`).Match(data) {
 		t.Errorf("the plan lacks the program, its hash or Maelstrom's names:\n%s", data)
 	}
-	if out, _ := simctl(t, "replay", plan[1]); !strings.Contains(out, "Exact replay") || !strings.Contains(out, "n0") {
+	if out, _ := simctl(t, "replay", plan[1], "--trace"); !strings.Contains(out, "Exact replay") || !strings.Contains(out, "n0") {
 		t.Errorf("replay printed:\n%s", out)
 	}
 	if page, err := os.ReadFile(strings.TrimSuffix(plan[1], ".yaml") + ".html"); err != nil || len(page) == 0 {

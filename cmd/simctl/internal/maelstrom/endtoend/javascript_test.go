@@ -18,7 +18,7 @@ func TestJavaScriptSourcesFollowTheSeed(t *testing.T) {
 	s := javaScript("1", "sources.mjs", filepath.Join(t.TempDir(), "log"))
 	s.flags = "--time-limit 2"
 	sample := func(seed string) [][]string {
-		out, status := simctl(t, s.command(t, "--seeds", seed, "--no-explain", "--log-stderr")...)
+		out, status := simctl(t, s.command(t, "--seed", seed, "--no-explain", "--log-stderr")...)
 		if status != 0 || !strings.Contains(out, "all sampled") {
 			t.Fatalf("exit status %d:\n%s", status, out)
 		}

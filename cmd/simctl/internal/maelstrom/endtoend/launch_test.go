@@ -58,7 +58,7 @@ func TestNodesGetTheirNames(t *testing.T) {
 	f.write("names", "east\nwest\n")
 	f.expect(testEcho+"--bin app/server.py --log-stderr --nodes n1", 0, "n1: init n1 n1")
 	f.expect(testEcho+"--bin app/server.py --nodes-file names --nodes n1 -n n0 --nemesis partition --log-stderr -- hello", 1, "west: init west east west n1 n0", "echoed")
-	f.expect(replay, 0, "Exact replay", "partition", "east")
+	f.expect(replay+" --trace", 0, "Exact replay", "partition", "east")
 	f.expect(testEcho+"--bin app/server.py --nodes n1,c7", 2, "--nodes n1,c7: want different names")
 }
 

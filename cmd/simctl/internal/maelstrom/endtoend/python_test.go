@@ -31,7 +31,7 @@ func pythonScript(t *testing.T, text string) solution {
 // pythonLog is the report of one seed with the nodes' logs. The seed must pass, and the program must get to its last line.
 func pythonLog(t *testing.T, file, seed, last string) string {
 	t.Helper()
-	out, status := simctl(t, python("1", file).command(t, "--seeds", seed, "--no-explain", "--log-stderr")...)
+	out, status := simctl(t, python("1", file).command(t, "--seed", seed, "--no-explain", "--log-stderr")...)
 	if status != 0 || !strings.Contains(out, last) {
 		t.Fatalf("exit status %d, want 0 and %q:\n%s", status, last, out)
 	}

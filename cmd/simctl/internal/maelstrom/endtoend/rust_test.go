@@ -46,7 +46,7 @@ func buildRust(t *testing.T) string {
 func nativeSourcesFollowTheSeed(t *testing.T, s solution, atLeast int) {
 	t.Helper()
 	values := func(seed string) [][]string {
-		out, status := simctl(t, s.command(t, "--strict", "--seeds", seed, "--no-explain", "--log-stderr")...)
+		out, status := simctl(t, s.command(t, "--strict", "--seed", seed, "--no-explain", "--log-stderr")...)
 		found := regexp.MustCompile(`n0: saw (\S+) (.*)`).FindAllStringSubmatch(out, -1)
 		if status != 0 || len(found) < atLeast {
 			t.Fatalf("exit status %d with %d values, want 0 and at least %d:\n%s", status, len(found), atLeast, out)

@@ -17,7 +17,9 @@ import (
 // TakeGOFLAGS sets from GOFLAGS the flags that the command line has not. It removes them from the variable, so that
 // no later go command applies one that was overridden.
 func (l *Line) TakeGOFLAGS(ctx context.Context, flags *pflag.FlagSet) error {
-	out, err := child.Go(ctx, "", nil, "env", "-json", "GOFLAGS")
+	cmd := child.GoCommand(ctx, "", nil, "env", "-json", "GOFLAGS")
+	cmd.Env = append(cmd.Env, "GOFLAGS="+os.Getenv("GOFLAGS")) // with -json, which GoCommand removes
+	out, err := cmd.Text("go env")
 	if err != nil {
 		return err
 	}
