@@ -13,19 +13,19 @@ func (a *app) showDetails(s *scenarios.Scenario) {
 	if len(s.Params) > 0 {
 		a.out.printf("\n%s", a.parameters(s))
 	}
+	if bugs := bugsOf(s); len(bugs) > 0 {
+		t := a.sheet("Protocol.Bug", "meaning")
+		for _, b := range bugs {
+			t.row(b.Name, b.Shows)
+		}
+		a.out.printf("\n%s", t)
+	}
 	others := "Every property must hold."
 	if promises := declared(s); len(promises) > 0 {
 		others = "Every other property must hold."
 		t := a.sheet("property", "expected")
 		for _, p := range promises {
 			t.row(p.Property, expectation(p.Promise))
-		}
-		a.out.printf("\n%s", t)
-	}
-	if bugs := bugsOf(s); len(bugs) > 0 {
-		t := a.sheet("Protocol.Bug", "meaning")
-		for _, b := range bugs {
-			t.row(b.Name, b.Shows)
 		}
 		a.out.printf("\n%s", t)
 	}

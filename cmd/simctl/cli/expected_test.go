@@ -12,11 +12,11 @@ import (
 func TestReplayPrintsTheTraceOnlyIfAsked(t *testing.T) {
 	const replay = "replay broken --seed 7 --set asks=2 "
 	plain := on(t, strings.Fields(replay)...).stdout
-	if !strings.HasPrefix(plain, "broken, seed 7: FAIL") || strings.Contains(plain, "n1 boot") {
+	if !strings.HasPrefix(plain, "broken, seed 7: FAIL") || strings.Contains(plain, "n1 c1 boot") {
 		t.Errorf("want the verdict first, and no trace:\n%s", plain)
 	}
 	for _, flags := range []string{"--trace", "-v", "--from 0s", "--width 100"} {
-		if got := on(t, strings.Fields(replay+flags)...).stdout; !strings.Contains(got, "n1 boot") {
+		if got := on(t, strings.Fields(replay+flags)...).stdout; !strings.Contains(got, "n1 c1 boot") {
 			t.Errorf("%s: no trace in\n%s", flags, got)
 		}
 	}

@@ -112,8 +112,8 @@ func (f *explainFlags) check(cmd *cobra.Command) error {
 		return errors.New("--out: want a file, such as small.yaml")
 	case !slices.Contains([]string{"text", "json", "mermaid"}, f.format):
 		return fmt.Errorf("--format %s: want text, json or mermaid", f.format)
-	case f.out == standardOutput && f.format != "text":
-		return fmt.Errorf("--out: the %s also goes to standard output; name a file", f.format)
+	case f.out == standardOutput && (f.json || f.format != "text"):
+		return errors.New("--out: the explanation in that format also goes to standard output; name a file")
 	case len(f.skip) > 0 && !f.lines:
 		return errors.New("--lines-skip applies to source lines; add --lines")
 	case f.json:

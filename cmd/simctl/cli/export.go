@@ -90,6 +90,9 @@ func (a *app) exportImages(cmd *cobra.Command, args []string, f *exportFlags) er
 	if err != nil {
 		return err
 	}
+	if out.Stdout {
+		return errors.New("--images: standard output takes only text; name a file, such as images.tar")
+	}
 	file, err := a.picked(cmd, args, &f.pickFlags)
 	if err != nil {
 		return err

@@ -39,7 +39,7 @@ var allSettings = []setting{
 	row("seeds in parallel", "~Config.Parallel~", inSimctl("~--jobs 4~")),
 	row("after a failure", "stops, unless ~SIM_KEEP_GOING=1~",
 		[4]string{"stops, unless ~--keep-going~", "stops, unless ~--keep-going~", "goes on, unless ~--failfast~", "stops, unless ~--keep-going~"}),
-	row("shrinks", "unless ~SIM_SHRINK=0~", [4]string{"with ~--shrink~", "unless ~--no-explain~", "always", "unless ~--no-explain~"}),
+	row("shrinks", "unless ~SIM_SHRINK=0~", [4]string{"with ~--shrink~", "the first failure, unless ~--no-explain~; each cause with ~--shrink~", "always", "unless ~--no-explain~"}),
 	row("known causes", "known.txt beside its plans, unless ~SIM_KNOWN=0~", [4]string{"known.txt beside its plans, or ~--known FILE~", "~--known FILE~", 3: "~--known FILE~"}),
 	row("saved plans run first", "those in testdata/sim/TEST", [4]string{"those in testdata/sim/NAME, or ~--plans DIR~", "~--plans DIR~; with ~--test~, those of the test", 3: "~--plans DIR~"}),
 	row("a share of the seeds", "~SIM_SHARD=2/4~", [4]string{"~--shard 2/4~", "~--shard 2/4~", 3: "~--shard 2/4~"}),

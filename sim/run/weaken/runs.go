@@ -88,9 +88,6 @@ func (t *Test) seed(w *sim.World, seed uint64) ([]*outcome, error) {
 	if all[0] = first; first.by != "" {
 		return all, nil
 	}
-	if t.Gaps != nil {
-		r.Seeds = t.Gaps.Text(t.From, t.To)
-	}
 	for i := range t.Weakenings {
 		x := &t.Weakenings[i]
 		if all[i+1], err = t.weakened(w, seed, x, control); err != nil {
