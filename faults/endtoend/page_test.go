@@ -50,7 +50,7 @@ Clocks stay exact, and disks keep what was synced. Each scenario has its own kin
 | [a Compose file](compose-reference.md#x-sim) | ~x-sim: {faults: [default, sync_fail, -flap]}~ |
 | [a Maelstrom test](maelstrom.md) | ~--nemesis partition,loss~ |
 
-~simctl replay SCENARIO --seed N~ prints the faults of a seed among its events, and ~simctl run~ with ~--out FILE~
+~simctl replay SCENARIO --seed N --trace~ prints the faults of a seed among its events, and ~simctl run~ with ~--out FILE~
 saves them as a plan. Both also take [a Go test or a Compose project](simctl.md#selecting-a-run).
 
 ## Kinds
