@@ -1,4 +1,5 @@
 x-sim:
+  public: [FIRST_TAG, SECOND_TAG, NO_FAILOVER, REDIS_OPTIONS]
   check: set
 services:
   client:

@@ -626,3 +626,11 @@ const (
 	//  - since: violates `serves-clients`
 	SlowAudits Rule = 8
 )
+
+// The values of a Compose project, since version 8.
+const (
+	// PrivateValues: a value from the environment, `.env` or an `env_file` in a log line, a message or a command
+	//  - before: is masked if it looks like a credential
+	//  - since: is [masked](compose-reference.md#secrets) unless it is public
+	PrivateValues Rule = 8
+)

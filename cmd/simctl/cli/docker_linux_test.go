@@ -1,6 +1,9 @@
 package cli_test
 
 import (
+	"io/fs"
+	"os"
+	"path"
 	"regexp"
 	"strings"
 	"testing"
@@ -30,14 +33,15 @@ func TestSecretsStayOutOfAllFiles(t *testing.T) {
     secrets: [one, two]
     x-sim: {role: client}
 secrets: {one: {environment: LICENSE}, two: {file: two.txt}}
+x-sim: {public: [PASSED]}
 `)
 	in.write("two.txt", "hushfile\n")
 	in.write("test.env", "DB_PASSWORD=hushdotenv\nADDRESS=db://app:hushurl@db\n")
-	own := in.with("LICENSE=hushshell", "PASSED=public")
+	own := in.with("LICENSE=hushshell", "PASSED=visible")
 	const plan = "failures/compose-1.yaml"
 	texts := []string{
 		own.says(1, "test --no-faults --env-file test.env", "plans store the values of PASSED, and only digests of ADDRESS, DB_PASSWORD, LICENSE",
-			"The last errors of web:\n  error: cannot serve GET <one><two> <DB_PASSWORD> db://app:<ADDRESS>@db public"),
+			"The last errors of web:\n  error: cannot serve GET <one><two> <DB_PASSWORD> <ADDRESS> visible"),
 		in.read(plan),
 		own.says(0, "replay "+plan, exactReplay),
 		own.says(0, "export --format jsonl "+plan, "GET ******"),
@@ -56,6 +60,58 @@ secrets: {one: {environment: LICENSE}, two: {file: two.txt}}
 	}
 	in.says(2, "replay "+plan, "set LICENSE in the environment")
 	in.with("LICENSE=another").says(1, "run "+plan, "your value of LICENSE differs")
+}
+
+// The law: no marked value of the environment is in any file or output, whatever its name, length and source.
+func TestNoValueOfTheEnvironmentIsInAnyFileOrOutput(t *testing.T) {
+	in := withCompose(t, `services:
+  web: {command: perl echo.pl, ports: ["8080:80"]}
+  app: {command: sh app.sh $A, environment: [B, C], env_file: app.env, x-sim: {role: client}}
+x-sim: {faults: [pause]}
+`)
+	in.write("app.sh", `. ./.env; part=${C%@*}; perl send.pl $1 $B $C ${part##*:} $D $UNUSED`)
+	in.write(".env", "A=zq7x-of-dotenv\nB=zq7x9\nUNUSED=zq7x-unused\n")
+	in.write("app.env", "D=zq7x-of-file\n")
+	in = in.with("C=db://app:zq7x-of-shell@db")
+	marked := regexp.MustCompile(`.{0,80}zq7x.{0,80}`)
+	check := func(where, text string) {
+		if leak := marked.FindString(text); leak != "" {
+			t.Errorf("%s has %q", where, leak)
+		}
+	}
+	const plan = "failures/compose-1.yaml"
+	in.says(1, "test --no-faults", "GET <A> <B> <C> <C> <D> <UNUSED>")
+	in.write("shard.json", in.run("test", "--seeds", "1-1", "--shard", "1/1", "--json").stdout)
+	commands := []string{
+		"test --seeds 1-1 --shrink --junit test.xml --html pages", "merge shard.json --junit merged.xml --html merged",
+		"replay " + plan + " --json", "replay " + plan + " --history history.jsonl", "run " + plan + " --html run.html",
+		"explain " + plan, "explain " + plan + " --json", "shrink " + plan + " -o small.yaml", "diff " + plan + " small.yaml", "fixed " + plan,
+	}
+	for _, format := range []string{"jsonl", "perfetto", "shiviz", "mermaid", "jepsen"} {
+		commands = append(commands, "export "+plan+" --format "+format)
+	}
+	for _, command := range commands {
+		r := in.run(strings.Fields(command)...)
+		if r.code > 1 {
+			t.Errorf("%s: exit %d\n%s", command, r.code, r.stderr)
+		}
+		check(command, r.stdout+r.stderr)
+	}
+	in.do(fs.WalkDir(os.DirFS(in.dir), ".", func(file string, entry fs.DirEntry, err error) error {
+		if err != nil || entry.IsDir() || path.Ext(file) == ".env" {
+			return err
+		}
+		check(file, in.read(file))
+		if path.Ext(file) == ".html" && path.Base(file) != "index.html" {
+			check(file, string(reporttest.Data(t, in.read(file))))
+		}
+		return nil
+	}))
+	in.says(0, "replay "+plan, exactReplay)
+	for _, mistake := range []string{"x-sim: {recovery: $A}", "x-sim: {check: $A}", "services: {app: {command: $A}}", "services: {app: {scale: $A}}"} {
+		in.write("compose.sim.yaml", mistake)
+		check(mistake, in.says(2, "test --no-faults"))
+	}
 }
 
 func TestASecretChangesNoVerdict(t *testing.T) {
@@ -87,6 +143,18 @@ x-sim: {date: 2030-01-01}
 	out := in.with("TOKEN=hushshell").says(1, "test", "<TOKEN> <settings>") + in.says(1, "test", "<settings>")
 	if strings.Contains(out, "hush") {
 		t.Errorf("a secret is in:\n%s", out)
+	}
+}
+
+func TestAValueHidesNoException(t *testing.T) {
+	in := withCompose(t, `services:
+  web: {command: sh web.sh, environment: [WORD, OTHER]}
+  app: {command: sleep 3, x-sim: {role: client}}
+x-sim: {exceptions: fail}
+`)
+	in.write("web.sh", `sleep 1; printf 'Exception in thread "worker" java.lang.Error: %s\n\tat shop.Main.run(Main.java:1)\n' $OTHER; exec sleep 1000000`)
+	if out := in.with("WORD=thread", "OTHER=hushshell").says(1, "test --no-faults", "java.lang.Error: <OTHER>"); strings.Contains(out, "hush") {
+		t.Errorf("a value is in:\n%s", out)
 	}
 }
 

@@ -128,6 +128,7 @@ services:
 
 func TestAPlanDoesNotChooseARepository(t *testing.T) {
 	in, all := withImages(t, strings.ReplaceAll(lockingImages, "image: app", `image: "${IMAGE:-app}"`), lockingConfig)
+	in.write("compose.sim.yaml", "x-sim: {public: [IMAGE]}")
 	all["app:2"], all["other"] = all["app"], all["app"]
 	in = in.with("SOURCE=registry="+all.Registry(t, nil), "DOCKER_CONFIG="+t.TempDir())
 	_, plan := in.with("IMAGE=app:2").failingPlan()

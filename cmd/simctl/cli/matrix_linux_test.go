@@ -14,7 +14,7 @@ import (
 )
 
 // relayProject has a probe that passes for as long as the worker answers. With BUG, the worker gives up after one error of a GET.
-const relayProject = `x-sim: {faults: [reset_connection]}
+const relayProject = `x-sim: {faults: [reset_connection], public: [BUG]}
 services:
   redis:
     image: redis

@@ -3,6 +3,7 @@
 package cli
 
 import (
+	"crypto/rand"
 	"errors"
 	"fmt"
 	"net"
@@ -33,7 +34,8 @@ func (a *app) serve() *cobra.Command {
 		Short: "Open the lessons, a plan or your test in a browser",
 		Long: `Serve the lessons and scenarios on localhost, until Ctrl-C. In the browser you can take
 the lessons and change any run: drop a message, move a fault, set a parameter. The browser
-keeps your progress for each port.
+keeps your progress for each port. The address has a random token, which keeps other
+users of this machine out.
 
 These simulations run in this program, so it needs neither sources nor the go command.
 'simctl site' writes the same pages for a web server.
@@ -117,14 +119,15 @@ func (a *app) serveSite(cmd *cobra.Command, args []string, f *serveFlags) error 
 	for _, s := range a.env.Known {
 		workers.NoteHangLimit(s.Hang)
 	}
-	address := fmt.Sprintf("http://%v/", listener.Addr())
+	token := rand.Text()
+	address := fmt.Sprintf("http://%v/%s/", listener.Addr(), token)
 	if _, err := fmt.Fprintf(prompt{a.out, a.out}, "%s has %s; Ctrl-C stops it\n", address, o.title); err != nil {
 		return err
 	}
 	if f.open && a.term.width > 0 {
 		go openBrowser(address)
 	}
-	return loopback.Serve(ctx, listener, o.files, workers)
+	return loopback.Serve(ctx, listener, token, o.files, workers)
 }
 
 func (a *app) offerLessons(own []string) (*offer, error) {

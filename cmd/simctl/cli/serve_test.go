@@ -31,6 +31,12 @@ func TestServeNeedsOnlyTheBinary(t *testing.T) {
 	if worker := body(http.Get(address + "worker.js")); !strings.Contains(worker, `fetch("engine"`) {
 		t.Errorf("the page's worker does not ask the server: %.200s", worker)
 	}
+	root := address[:strings.LastIndex(strings.TrimSuffix(address, "/"), "/")+1]
+	for _, wrong := range []string{root, root + "site.json", root + "engine", root + "OTHER/engine", strings.TrimSuffix(address, "/") + "X/engine"} {
+		if got := body(http.Get(wrong)) + body(http.Post(wrong, "", strings.NewReader("{}"))); strings.Count(got, "open the whole address") != 2 {
+			t.Errorf("%s lacks the token, but gets %.200s", wrong, got)
+		}
+	}
 	hash := regexp.MustCompile(`\b[0-9a-f]{16}\b`).FindString(on(t, "run", "doomed", "--seed", "2", "--json").stdout)
 	request := strings.NewReader(`{"op":"run","path":{"scenario":"doomed","seed":"2"}}`)
 	if got := body(http.Post(address+"engine", "", request)); !strings.Contains(got, `"verdict":"violated","hash":"`+hash+`"`) {

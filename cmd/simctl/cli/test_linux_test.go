@@ -153,7 +153,7 @@ func TestComposePlansCarryTheirProject(t *testing.T) {
 	in := inProject(t, lockingStore)
 	in.write("store.sh", `printf %s "$NOTE" | cksum >/var/tmp/note`+"\n"+lockingStore)
 	plain := in.env
-	in.write("compose.sim.yaml", "services: {store: {environment: [NUMBER, NOTHING, EMPTY, SPACED]}}")
+	in.write("compose.sim.yaml", "services: {store: {environment: [NUMBER, NOTHING, EMPTY, SPACED]}}\nx-sim: {public: [NOTE, NUMBER, NOTHING, SPACED]}")
 	in.env = append(plain, "NOTE="+note, "NUMBER=007", "NOTHING=null", "EMPTY=", "SPACED= a ")
 	_, plan := in.failingPlan()
 	in.env = plain
@@ -180,7 +180,7 @@ func TestComposePlansCarryTheirProject(t *testing.T) {
 		"{files: ../compose.yaml}":                        "hand.yaml:5:",
 		"{files: " + other.dir + "/compose.yaml}":         "is not below the project's folder",
 		"{files: link.yaml}":                              "link.yaml",
-		"{format: 3}":                                     "this simctl reads 1 and 2",
+		"{format: 4}":                                     "this simctl reads 1 to 3",
 		"{env.NOTE: 5%}":                                  "%25",
 		"{files: bind.yaml, env.FROM: " + other.dir + "}": "outside the project",
 	} {

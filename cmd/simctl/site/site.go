@@ -6,8 +6,8 @@
 // Any web server will do, under any path and without configuration. The Content Security Policy lets
 // the page ask only its own origin. Texts go onto the page as text.
 //
-// Contents: site.go the files · content.go what they list · compile.go the simulator · serve.go a compiled
-// site on loopback · engine/ what the simulator answers · src/ the pages, in TypeScript: main.ts first ·
+// Contents: site.go the files · content.go what they list · compile.go the simulator ·
+// engine/ what the simulator answers · src/ the pages, in TypeScript: main.ts first ·
 // dist/ what `go run -C .ci/bundle .` makes of them.
 package site
 

@@ -1,6 +1,9 @@
 package container
 
-import "bytes"
+import (
+	"bytes"
+	"unicode"
+)
 
 // A Secret is a value that the record of a run must not have.
 type Secret struct {
@@ -8,6 +11,41 @@ type Secret struct {
 	Value []byte // not empty
 
 	Encoded bool // it is masked only under the rule EncodedSecrets
+	IsWord  bool // it is so short that it is masked only where no letter or digit adjoins it
+}
+
+// index is where a text first has the secret at or after an offset, or -1.
+func (s Secret) index(text []byte, from int) int {
+	for {
+		i := bytes.Index(text[from:], s.Value)
+		if i < 0 {
+			return -1
+		}
+		i += from
+		if !s.IsWord || !continuesWord(text, i-1) && !continuesWord(text, i+len(s.Value)) {
+			return i
+		}
+		from = i + 1
+	}
+}
+
+func continuesWord(text []byte, i int) bool {
+	return i >= 0 && i < len(text) && text[i] <= unicode.MaxASCII && (unicode.IsLetter(rune(text[i])) || unicode.IsDigit(rune(text[i])))
+}
+
+// HasWord reports whether a text has another with no letter or digit next to it. Every text has the empty one.
+func HasWord(text, word string) bool {
+	return word == "" || Secret{Value: []byte(word), IsWord: true}.index([]byte(text), 0) >= 0
+}
+
+// replace returns a copy of a text with another in place of the secret.
+func (s Secret) replace(text, with []byte) (replaced []byte) {
+	from := 0
+	for i := s.index(text, 0); i >= 0; i = s.index(text, from) {
+		replaced = append(append(replaced, text[from:i]...), with...)
+		from = i + len(s.Value)
+	}
+	return append(replaced, text[from:]...)
 }
 
 // Secrets lists the longest values first, since one may contain another.
@@ -16,8 +54,8 @@ type Secrets []Secret
 // Mask replaces each value in a text by the name of its secret. It does not change its argument.
 func (all Secrets) Mask(text []byte) []byte {
 	for _, s := range all {
-		if bytes.Contains(text, s.Value) {
-			text = bytes.ReplaceAll(text, s.Value, []byte("<"+s.Name+">"))
+		if s.index(text, 0) >= 0 {
+			text = s.replace(text, []byte("<"+s.Name+">"))
 		}
 	}
 	return text
@@ -34,9 +72,10 @@ func (all Secrets) MaskString(text string) string {
 // Blank returns a copy of a message with asterisks in place of each value, so that its lengths stay valid.
 // It returns nil if the message has no secret.
 func (all Secrets) Blank(message []byte) (blanked []byte) {
+	const shortest = 4 // the decoders of protocols need words such as GET and Z
 	for _, s := range all {
-		if bytes.Contains(message, s.Value) {
-			message = bytes.ReplaceAll(message, s.Value, bytes.Repeat([]byte{'*'}, len(s.Value)))
+		if len(s.Value) >= shortest && s.index(message, 0) >= 0 {
+			message = s.replace(message, bytes.Repeat([]byte{'*'}, len(s.Value)))
 			blanked = message
 		}
 	}

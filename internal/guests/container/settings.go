@@ -21,7 +21,8 @@ type Settings struct {
 	Unowned  []string // the targets of volumes that stand for a real folder, whose owner differs between machines
 	Secrets  Secrets
 
-	AlwaysMasks bool // the run need not repeat a trace that was recorded without the rule MaskedSecrets
+	EarlierSecrets Secrets // in place of those, without the rule PrivateValues
+	AlwaysMasks    bool    // the run need not repeat a trace that was recorded without the rule MaskedSecrets
 
 	// Health is like Options.Health, for a server whose log says when it is ready. It sets the view field "healthy".
 	Health        []string
@@ -80,6 +81,9 @@ func (s Settings) Under(rules semantics.Rules) Settings {
 	}
 	if !rules.Has(semantics.ReadOnlyVolumes) {
 		s.ReadOnly = nil
+	}
+	if !rules.Has(semantics.PrivateValues) {
+		s.Secrets = s.EarlierSecrets
 	}
 	if !rules.Has(semantics.MaskedSecrets) && !s.AlwaysMasks {
 		s.Secrets = nil

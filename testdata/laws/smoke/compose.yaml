@@ -14,3 +14,4 @@ services:
     <<: *app
     command: sh smoke.sh
     x-sim: {role: probe}
+x-sim: {public: [BUGS]}

@@ -265,3 +265,8 @@ func TestRuleMaskedSecrets(t *testing.T) {
 	p := loaded(t, `  user: {command: "echo $API_TOKEN $DB_PASSWORD", x-sim: {role: client}}`, map[string]string{".env": "API_TOKEN=hunter2\nDB_PASSWORD=password\n"})
 	semanticstest.Sides(t, semantics.MaskedSecrets, "hunter2 password\n", "<API_TOKEN> password\n", printedBy(t, p))
 }
+
+func TestRulePrivateValues(t *testing.T) {
+	p := loaded(t, `  user: {command: "echo $API_TOKEN $PLAIN", x-sim: {role: client}}`, map[string]string{".env": "API_TOKEN=hunter2\nPLAIN=hunter3\n"})
+	semanticstest.Sides(t, semantics.PrivateValues, "<API_TOKEN> hunter3\n", "<API_TOKEN> <PLAIN>\n", printedBy(t, p))
+}

@@ -14,20 +14,29 @@ import (
 	"distsim/cmd/simctl/internal/compose/project"
 )
 
-func secretDigest(name, value string) string {
-	return fmt.Sprintf("sha256-%.8x", sha256.Sum256([]byte(name+"="+value)))
+// shortDigest has 16 bits. That nearly always shows a change, but countless wrong guesses of a value match it too.
+func shortDigest(data []byte) string { return fmt.Sprintf("sha256-%.2x", sha256.Sum256(data)) }
+
+// hasDigest reports whether a variable has a digest of any length.
+func hasDigest(name, value, digest string) bool {
+	return strings.HasPrefix(fmt.Sprintf("sha256-%x", sha256.Sum256([]byte(name+"="+value))), digest)
 }
 
 // of returns the source of a project that s has loaded. A value that a plan spells out stays so, or a shrunk copy
 // of that plan would need an environment that the plan does not.
 func (s source) of(p *project.Project) source {
-	loaded := source{files: p.Files, profiles: p.Profiles, envFiles: s.envFiles, variables: maps.Clone(p.Variables), secrets: map[string]string{}}
+	loaded := source{files: p.Files, profiles: p.Profiles, envFiles: s.envFiles, masksAll: s.masksAll, variables: maps.Clone(p.Variables), secrets: map[string]string{}}
 	for name, value := range p.Variables {
 		_, isSpelledOut := s.variables[name]
-		if s.secrets[name] != "" || slices.Contains(p.Secrets, name) && !isSpelledOut {
-			loaded.secrets[name] = secretDigest(name, value)
-			delete(loaded.variables, name)
+		digest := s.secrets[name]
+		if digest == "" && (isSpelledOut || !slices.Contains(p.Secrets, name)) {
+			continue
 		}
+		if digest == "" || !hasDigest(name, value, digest) {
+			digest, loaded.masksAll = shortDigest([]byte(name+"="+value)), true
+		}
+		loaded.secrets[name] = digest
+		delete(loaded.variables, name)
 	}
 	return loaded
 }
@@ -39,7 +48,7 @@ func (s source) noteStored(e *Env) {
 		parts = append(parts, "the values of "+strings.Join(slices.Sorted(maps.Keys(s.variables)), ", "))
 	}
 	if len(s.secrets) > 0 {
-		parts = append(parts, "only digests of "+strings.Join(slices.Sorted(maps.Keys(s.secrets)), ", "))
+		parts = append(parts, "only digests of "+strings.Join(slices.Sorted(maps.Keys(s.secrets)), ", ")+"; list those that are no secrets in x-sim.public")
 	}
 	if parts != nil {
 		e.Notef("note: plans store %s", strings.Join(parts, ", and "))
@@ -48,7 +57,7 @@ func (s source) noteStored(e *Env) {
 
 // withSecrets returns a copy whose variables include the secrets, with the user's own values.
 func (s source) withSecrets(e *Env, dir string) (source, error) {
-	if len(s.secrets) == 0 {
+	if len(s.secrets) == 0 && !s.masksAll {
 		return s, nil
 	}
 	s.envFiles = slices.DeleteFunc(slices.Clone(s.envFiles), func(file string) bool {
@@ -68,13 +77,13 @@ func (s source) withSecrets(e *Env, dir string) (source, error) {
 		}
 		if !isSet {
 			missing = append(missing, name)
-		} else if secretDigest(name, value) != s.secrets[name] {
+		} else if !hasDigest(name, value, s.secrets[name]) {
 			changed = append(changed, name)
 		}
 		s.variables[name] = value
 	}
 	if missing != nil {
-		return s, fmt.Errorf("the plan has only digests of its secrets; set %s in the environment or in .env", strings.Join(missing, ", "))
+		return s, fmt.Errorf("the plan has only digests of the variables that are not in x-sim.public; set %s in the environment or in .env", strings.Join(missing, ", "))
 	}
 	if changed != nil {
 		e.Notef("note: your value of %s differs from the recorded one; yours counts, so the run may differ", strings.Join(changed, " and of "))

@@ -23,9 +23,10 @@ import (
 // A source is what it takes to load a project again.
 type source struct {
 	files, profiles []string
-	envFiles        []string          // that the user has named; a plan names them only if it has secrets
+	envFiles        []string          // that the user has named; a plan of the first format does not name them
 	variables       map[string]string // nil: those of the environment and of .env
 	secrets         map[string]string // the digests of further variables, whose values are the user's own
+	masksAll        bool              // its runs mask all that is not public, whatever their semantics
 }
 
 // The parameters of a source. Lists have commas, and all texts have %XX for a byte that needs it.
@@ -39,6 +40,7 @@ const (
 
 	sourceFormat  = "1"
 	secretsFormat = "2" // adds the last two parameters
+	privateFormat = "3" // has short digests, and source.masksAll
 )
 
 // NamesProject reports whether a parameter is one of Subject.Project.
@@ -55,10 +57,14 @@ func (s source) params() scenarios.Values {
 	for _, name := range slices.Sorted(maps.Keys(s.variables)) {
 		params = append(params, scenarios.Value{Name: variablePrefix + name, Text: encode(s.variables[name])})
 	}
-	if len(s.secrets) == 0 {
+	switch {
+	case s.masksAll:
+		params[0].Text = privateFormat
+	case len(s.secrets) > 0:
+		params[0].Text = secretsFormat
+	default:
 		return params
 	}
-	params[0].Text = secretsFormat
 	for _, name := range slices.Sorted(maps.Keys(s.secrets)) {
 		params = append(params, scenarios.Value{Name: secretPrefix + name, Text: s.secrets[name]})
 	}
@@ -110,8 +116,10 @@ func sourceOf(params scenarios.Values) (s source, err error) {
 			s.files, err = decodeList(p.Text)
 		case p.Name == profilesParam:
 			s.profiles, err = decodeList(p.Text)
+		case p.Name == formatParam && p.Text == privateFormat:
+			s.masksAll = true
 		case p.Name == formatParam && p.Text != sourceFormat && p.Text != secretsFormat:
-			return s, paramError{p.Name, fmt.Errorf("it is %q, but this simctl reads %s and %s; use the one that wrote the plan", p.Text, sourceFormat, secretsFormat)}
+			return s, paramError{p.Name, fmt.Errorf("it is %q, but this simctl reads %s to %s; use the one that wrote the plan", p.Text, sourceFormat, privateFormat)}
 		}
 		if err != nil {
 			return s, paramError{p.Name, fmt.Errorf("%w; write a percent sign as %%25", err)}
@@ -214,7 +222,7 @@ func (s source) isIn(dir string) bool {
 func (s source) noteOtherValues(e *Env, local *project.Project, isAsRecorded bool) {
 	var names []string
 	for _, name := range slices.Sorted(maps.Keys(local.Variables)) {
-		if value, recorded := s.variables[name]; recorded && value != local.Variables[name] || !recorded && !isAsRecorded {
+		if value, recorded := s.variables[name]; recorded && s.secrets[name] == "" && value != local.Variables[name] || !recorded && !isAsRecorded {
 			names = append(names, name)
 		}
 	}

@@ -103,8 +103,8 @@ func (n *node) checkSecrets(e *jepsen.Event) {
 	e.Error = n.settings.Secrets.MaskString(e.Error)
 	for _, secret := range n.settings.Secrets {
 		hasIt := func(v jepsen.JSON) bool { return strings.Contains(string(v), string(secret.Value)) }
-		if hasIt(e.Key) || hasIt(e.Value) || hasIt(e.Saw) {
-			n.raise(doubt.New(doubt.BadRecording, "record a digest in its place", "recorded the secret %s in $SIM_HISTORY, so reports and plans may show it", secret.Name))
+		if !secret.IsWord && (hasIt(e.Key) || hasIt(e.Value) || hasIt(e.Saw)) {
+			n.raise(doubt.New(doubt.BadRecording, "record a digest in its place or, if it is no secret, list the variable in x-sim.public", "recorded the secret %s in $SIM_HISTORY, so reports and plans may show it", secret.Name))
 		}
 	}
 }

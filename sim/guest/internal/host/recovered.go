@@ -16,9 +16,13 @@ var unquote = strings.NewReplacer(`\n`, "\n", `\t`, "\t", `\"`, `"`, `\\`, `\`)
 
 // checkRecovered raises a doubt if a write to the log reports such a panic.
 func (n *node) checkRecovered(data []byte) {
-	if d, found := recoveredPanic(data); found {
-		n.raise(d)
+	d, found := recoveredPanic(data)
+	if !found {
+		return
 	}
+	masked, _ := recoveredPanic(n.settings.Secrets.Mask(data)) // a value such as "panic" may hide it
+	d.Detail = masked.Detail
+	n.raise(d)
 }
 
 // recoveredPanic is the doubt about the node that has logged data, if that reports a panic.

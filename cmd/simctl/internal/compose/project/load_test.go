@@ -56,7 +56,7 @@ secrets: {password: {file: ./password}}
 configs: {motd: {content: "costs $$1"}}
 `}.load(t)
 
-	p.places = nil
+	p.places, p.EarlierMasked = nil, nil
 	p.Masked = slices.DeleteFunc(p.Masked, func(s container.Secret) bool { return s.Encoded })
 	equal(t, "project", p, &Project{
 		Dir: p.Dir, Files: []string{"compose.yaml"}, Variables: map[string]string{},

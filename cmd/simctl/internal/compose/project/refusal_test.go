@@ -43,6 +43,8 @@ func TestRefusals(t *testing.T) {
 		{services("  s: {command: a, x-sim: {protect: 1}}"), "services.s.x-sim.protect", "want true or false", ""},
 		{services("  s: {image: redis, x-sim: {role: client}}"), "services.s.x-sim.role", "runs the redis server", ""},
 		{services("x-sim: {file_system: zfs}"), "x-sim.file_system", "want ext4, xfs or posix", ""},
+		{services("x-sim: {public: A}"), "x-sim.public", "want a list of variables", ""},
+		{services("x-sim: {public: [A=1]}"), "x-sim.public", "want the name of one variable", ""},
 		{services("x-sim: {crash-clients: true}"), "x-sim.crash-clients", "did you mean crash_clients?", ""},
 		{services("x-sim: {check: [kv]}"), "x-sim.check", "got a list", ""},
 		{services("x-sim: {check: }"), "x-sim.check", "got nothing", ""},

@@ -12,85 +12,100 @@ import (
 	"distsim/internal/lazyregexp"
 )
 
-var (
-	credentialName = lazyregexp.New(`(?i)(PASSWORD|PASSWD|PASSPHRASE|SECRET|TOKEN|CREDENTIAL|(API|APP|ACCESS|AUTH|MASTER|PRIVATE|SECRET)KEY|(DB|PG|SSH|ROOT|ADMIN|REQUIRE)PASS)S?([^A-Z]|$)` +
-		`|(^|[^A-Z])(KEYS?|PASS|PWD?|PAT|SALT|DSN)([^A-Z]|$)|(^|[^A-Z])(AUTH|AUTHORIZATION|COOKIE)$`)
-
-	// settingName is that of a variable which is only about a credential.
-	settingName = lazyregexp.New(`(?i)[^A-Z](FILE|PATH|DIR|NAME|PREFIX|TYPE|TTL|TIMEOUT|LENGTH|ENABLED|COUNT|RATE|SIZE)$`)
-
-	// numericLimit is a variable such as MAX_TOKENS=5.
-	numericLimit = lazyregexp.New(`(?i)^M(AX|IN)_\w+=\d{1,9}$`)
-
-	// embedded finds the password in a URL, a connection string, JSON, a header or a flag.
-	embedded = lazyregexp.New(`://[^/:@\s]*:([^/\s]+)@|(?i:password|pwd|secret|token|api[_-]?key)(?:\s*=|"\s*:)\s*["']?([^\s;&"']+)` +
-		`|:([^\s/]+)@(?:tcp|unix)\(|https?://([^/:@\s]+)@|(?:Bearer|--password|--requirepass)\s+(\S+)`)
-
-	// keyAndValue finds the settings in a file of variables, of YAML or of JSON.
-	keyAndValue = lazyregexp.New(`([\w.-]+)"?[ \t]*[=:][ \t]*(?:"([^"\n]*)"|'([^'\n]*)'|([^\s,{}]+))`)
+const (
+	mostSecretLines = 100 // of one value, since each message of a run is searched for each
+	shortest        = 6   // a shorter text occurs by chance, so it is masked only as a whole value and a whole word
+	shortestUnused  = 8   // of the values in .env that the files do not use, in which two machines may differ
+	shortestNumber  = 10  // that is masked
 )
 
-// credentialsIn returns the value of a variable whose name marks it as a credential, and the passwords within any value.
-func credentialsIn(name, value string) (found []string) {
-	if value != "" && credentialName.MatchString(name) && !settingName.MatchString(name) && !numericLimit.MatchString(name+"="+value) {
-		found = append(found, value)
-	}
-	for _, m := range embedded.FindAllStringSubmatch(value, mostSecretLines) {
-		found = append(found, strings.Join(m[1:], ""))
-	}
-	return found
+var (
+	// plain matches a number, a boolean, or mere punctuation.
+	plain = lazyregexp.New(`^([-+]?\d+(\.\d+)?|(?i:true|false|yes|no|on|off)|[[:punct:]\s]{0,5})$`)
+
+	// These find the parts of a value that a program may print alone: the credential of an address, and the values
+	// in a connection string, a header, a command line, JSON, YAML or a file of variables.
+	userPart    = lazyregexp.New(`://(?:[^/:@\s]*:)?([^/\s]+)@|:([^\s/]+)@\w+\(`)
+	settingPart = lazyregexp.New(`[=:][ \t]*(?:"([^"\n]*)"|'([^'\n]*)'|([^\s;&,"'/{][^\s;&,"'}]*))|[ \t]([^\s=:"']+)`)
+)
+
+// A variable is a name with one of its values.
+type variable struct{ name, value string }
+
+// isPublic reports whether plans and reports may have the value of a variable. They have the project's name and profiles anyway.
+func (r *reader) isPublic(name string) bool {
+	return slices.Contains(r.public, name) || name == projectVariable || name == "COMPOSE_PROFILES"
 }
 
-// mostSecretLines is how many lines of one secret are masked, since each message of a run is searched for each.
-const mostSecretLines = 100
-
-// findSecrets sets p.Secrets and p.Masked, after p.Variables.
+// findSecrets sets p.Secrets and the masks, after p.Variables.
 func (r *reader) findSecrets(p *Project) {
-	m := masker{}
-	for file := range r.parsed {
-		text, _ := r.text(file) // it has been parsed
-		m.public += strings.ToLower(string(text)) + "\n"
-	}
-	for _, name := range slices.Sorted(maps.Keys(r.secrets)) {
-		m.add(name, r.secrets[name])
-		m.add(name, credentialsIn("", r.secrets[name])...)
-		for _, setting := range keyAndValue.FindAllStringSubmatch(r.secrets[name], mostSecretLines) {
-			m.add(name, credentialsIn(setting[1], strings.Join(setting[2:], ""))...)
-		}
-	}
-	names := slices.Sorted(maps.Keys(p.Variables))
-	for _, name := range names {
-		m.add(name, r.secretsOf(name, p.Variables[name])...)
-	}
-	for _, s := range p.Services {
-		for _, variable := range s.Env {
-			name, value, _ := strings.Cut(variable, "=")
-			m.add(name, credentialsIn(name, value)...)
-		}
-	}
-	slices.SortStableFunc(m.all, func(a, b container.Secret) int { return cmp.Compare(len(b.Value), len(a.Value)) })
-	p.Masked = m.all
-	for _, name := range names {
-		if value := p.Variables[name]; r.secretsOf(name, value) != nil || m.all.MaskString(value) != value {
+	p.Masked = r.masks(p.Variables)
+	p.EarlierMasked = r.earlierMasks(p)
+	for _, name := range slices.Sorted(maps.Keys(p.Variables)) {
+		if p.Variables[name] != "" && !r.isPublic(name) {
 			p.Secrets = append(p.Secrets, name)
 		}
 	}
+	for i, note := range p.Notes {
+		p.Notes[i] = p.Masked.MaskString(note)
+	}
 }
 
-// secretsOf is credentialsIn for a variable that may be the source of a declared secret.
-func (r *reader) secretsOf(name, value string) []string {
-	for _, secret := range r.top.Secrets {
-		if secret.Environment == name && value != "" {
-			return []string{value}
+// masks covers the declared secrets, and what is not public among some variables and those of all files.
+func (r *reader) masks(used map[string]string) container.Secrets {
+	m := r.newMasker()
+	for _, v := range sortedVariables(r.secrets) {
+		m.addWithParts(v)
+	}
+	private := slices.Concat(sortedVariables(used), r.inFiles)
+	for _, v := range r.inDotEnv { // a program can read that file itself
+		if len(v.value) >= shortestUnused {
+			private = append(private, v)
 		}
 	}
-	return credentialsIn(name, value)
+	for _, v := range private {
+		if !r.isPublic(v.name) {
+			m.addWithParts(v)
+		}
+	}
+	return m.sorted()
+}
+
+func sortedVariables(values map[string]string) (all []variable) {
+	for _, name := range slices.Sorted(maps.Keys(values)) {
+		all = append(all, variable{name, values[name]})
+	}
+	return all
 }
 
 // A masker collects the values to mask.
 type masker struct {
-	public string // the Compose files, in lower case
-	all    container.Secrets
+	public    string // the Compose files, in lower case
+	isEarlier bool   // see earlierMasks
+	all       container.Secrets
+}
+
+func (r *reader) newMasker() *masker {
+	m := &masker{}
+	for file := range r.parsed {
+		text, _ := r.text(file) // it has been parsed
+		m.public += strings.ToLower(string(text)) + "\n"
+	}
+	return m
+}
+
+func (m *masker) sorted() container.Secrets {
+	slices.SortStableFunc(m.all, func(a, b container.Secret) int { return cmp.Compare(len(b.Value), len(a.Value)) })
+	return m.all
+}
+
+func (m *masker) addWithParts(v variable) {
+	m.add(v.name, v.value)
+	for _, match := range slices.Concat(userPart.FindAllStringSubmatch(v.value, mostSecretLines), settingPart.FindAllStringSubmatch(v.value, mostSecretLines)) {
+		if part := strings.Join(match[1:], ""); len(part) >= shortest {
+			m.add(v.name, part)
+		}
+	}
 }
 
 // add takes each line of some values, also in its usual encodings.
@@ -107,6 +122,9 @@ func (m *masker) addLine(name, line string) {
 	if m.isOrdinary(line) {
 		return
 	}
+	if len(line) < shortest {
+		m.all = append(m.all, container.Secret{Name: name, Value: []byte(line), IsWord: true})
+	}
 	decoded, _ := url.PathUnescape(line)
 	for _, form := range []string{line, inJSON(line), url.QueryEscape(line), decoded, strings.ReplaceAll(line, "'", `'\''`)} {
 		m.addForm(container.Secret{Name: name, Value: []byte(form)})
@@ -122,17 +140,18 @@ func (m *masker) addLine(name, line string) {
 
 func (m *masker) addForm(form container.Secret) {
 	covers := func(s container.Secret) bool { return bytes.Equal(s.Value, form.Value) && (form.Encoded || !s.Encoded) }
-	if !slices.ContainsFunc(m.all, covers) && !m.isOrdinary(string(form.Value)) {
+	if len(form.Value) >= shortest && !slices.ContainsFunc(m.all, covers) && !m.isOrdinary(string(form.Value)) {
 		m.all = append(m.all, form)
 	}
 }
 
-// isOrdinary reports whether a text occurs by chance, or is in the Compose files anyway. Masking a password such as
-// "postgres" would garble every log, and give it away.
+// isOrdinary reports whether a text is plain, or a word of the Compose files. Masking a password such as "postgres"
+// would garble every log, and give it away.
 func (m *masker) isOrdinary(text string) bool {
-	const shortest, shortestNumber = 6, 10
-	isNumber := strings.Trim(text, "0123456789") == ""
-	return len(text) < shortest || isNumber && len(text) < shortestNumber || strings.Contains(m.public, strings.ToLower(text))
+	if m.isEarlier {
+		return m.wasOrdinary(text)
+	}
+	return len(text) < shortestNumber && plain.MatchString(text) || container.HasWord(m.public, strings.ToLower(text))
 }
 
 // Environment returns the user's own variables for a request: those of this process, and then those of .env.

@@ -5,7 +5,29 @@ import (
 	"testing"
 )
 
-func TestCredentialsAreKnownByNameOrByForm(t *testing.T) {
+func TestWhatIsMasked(t *testing.T) {
+	for _, c := range []struct{ name, value, text, want string }{
+		{"V", "anything", "has anythings", "has <V>s"},
+		{"V", "zq7", "zq7 azq7 zq7a (zq7)", "<V> azq7 zq7a (<V>)"},
+		{"V", "db://app:hunter2@db", "hunter2", "<V>"},
+		{"V", "Host=db;Any=hunter2", "db hunter2", "db <V>"},
+		{"V", `{"any": "hunter2"}`, "hunter2", "<V>"},
+		{"V", "Bearer hunter2", "hunter2", "<V>"},
+		{"V", "12345678901", "12345678901", "<V>"},
+		{"V", "omman", "omman", "<V>"},
+		{"V", "command", "command", "command"},
+		{"V", "8080", "8080", "8080"},
+		{"V", "-7.2", "-7.2", "-7.2"},
+		{"V", "True", "True", "True"},
+		{"OPEN", "hunter2-hunter2", "hunter2-hunter2", "hunter2-hunter2"},
+	} {
+		p := services("  s: {command: a, environment: ["+c.name+"]}\nx-sim: {public: [OPEN]}").with(".env", c.name+"='"+c.value+"'\n").load(t)
+		equal(t, c.value, p.Masked.MaskString(c.text), c.want)
+		equal(t, "whether plans have only a digest of "+c.value, len(p.Secrets) == 1, c.name == "V")
+	}
+}
+
+func TestEarlierRunsKnowCredentialsByNameOrByForm(t *testing.T) {
 	for variable, want := range map[string]string{
 		"PGPASSWORD=x": "x", "db_pass=x": "x", "SECRET_KEY_BASE=x": "x", "GH_TOKEN_2=x": "x", "APIKEY=x": "x", "MYSQL_PWD=x": "x", "BASIC_AUTH=x": "x",
 		"URL=postgres://app:p%40ss@db/app": "p%40ss", "CONN=Host=db;Password=abc;Port=1": "abc",

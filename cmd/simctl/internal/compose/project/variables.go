@@ -53,7 +53,9 @@ func (r *reader) environment(files []string) (lookup, error) {
 		return strings.Join(parts, ":"), ok
 	}
 	values := map[string]string{}
-	return either(process, lookupIn(values)), r.readVariables(files, values, process)
+	err := r.readVariables(files, values, process)
+	r.inDotEnv, r.inFiles = r.inFiles, nil
+	return either(process, lookupIn(values)), err
 }
 
 // readVariables reads the files that the user has named, of which later ones win, or else .env.
@@ -165,9 +167,15 @@ func (r *reader) readDotEnv(dir string, into map[string]string, variables lookup
 }
 
 func (r *reader) readEnvFile(file, format string, into map[string]string, variables lookup) error {
+	before := maps.Clone(into)
 	text, err := r.text(file)
 	if err == nil {
 		err = r.parseEnvFile(file, string(text)+"\n", format, into, either(variables, lookupIn(into)))
+	}
+	for _, v := range sortedVariables(into) {
+		if v.value != before[v.name] {
+			r.inFiles = append(r.inFiles, v)
+		}
 	}
 	if err != nil {
 		return fmt.Errorf("cannot read %s: %w", r.show(file), err)
