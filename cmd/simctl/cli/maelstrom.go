@@ -184,6 +184,9 @@ func (a *app) maelstromParams(flags *pflag.FlagSet, f *maelstromFlags, args []st
 	} else if err != nil {
 		return nil, in("--bin "+bin, err)
 	}
+	for _, name := range p.NamedVariables() {
+		a.env.Notef("note: the program names the variable %s, which may be a secret; only --env %[1]s records it in plans, and gives it to a Go or traced program", name)
+	}
 	if p.Outside() != "" {
 		a.env.Invoked = subject.BinEnv + "=" + shell.Word(p.Path) + " " + a.env.Invoked
 	}

@@ -353,7 +353,7 @@ func (a *app) showMaelstromFailure(plans *failure.Finds, x *maelstromFailure, f 
 		showStack(a.out, failure.GuestStack(x.again.Result, x.Property))
 	}
 	if strings.HasPrefix(x.again.Report.Params.Text("runtime"), "Go ") && x.Property == "exit" {
-		a.out.printf("\nA Go program gets only the variables that its code names. If it needs another, add --env NAME=VALUE.\n")
+		a.out.printf("\nA Go program gets no variable of your shell. If it needs one, add --env NAME=VALUE.\n")
 	}
 	a.out.printf("\n")
 	a.out.flush() // the verdict comes before the long part

@@ -157,7 +157,7 @@ func (e *Env) noteChanges(plan *faults.Plan, p *program.Program) {
 	if p.Simulated {
 		return
 	}
-	for _, entry := range p.NamedVariables() {
-		fmt.Fprintf(e.Notes, "note: %s inherits %s, which the plan does not have\n", escape.Line(p.Path), escape.Line(entry))
+	for _, name := range p.NamedVariables() {
+		fmt.Fprintf(e.Notes, "note: %s inherits %s, which the plan does not have\n", escape.Line(p.Path), name)
 	}
 }

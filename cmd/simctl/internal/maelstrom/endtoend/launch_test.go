@@ -64,7 +64,12 @@ func TestNodesGetTheirNames(t *testing.T) {
 
 func TestVariablesAreInThePlan(t *testing.T) {
 	f := newFolder(t)
-	f.expect("QUIRK=hello UNRELATED=private "+oneEcho+"--bin app/server.py --env GIVEN=1", 1, "GIVEN=1 QUIRK=hello")
+	f.expect("QUIRK=private "+oneEcho+"--bin app/server.py -- hello", 1, "only --env QUIRK records it")
+	if plan, err := os.ReadFile(f.dir + "/failures/echo-server-1.yaml"); err != nil || strings.Contains(string(plan), "private") {
+		t.Errorf("want a plan without the value of the shell, got %v:\n%s", err, plan)
+	}
+	f.dir = newFolder(t).dir
+	f.expect("QUIRK=hello UNRELATED=private "+oneEcho+"--bin app/server.py --env GIVEN=1 --env QUIRK", 1, "GIVEN=1 QUIRK=hello")
 	f.expect(replay, 0, "Exact replay")
 	if plan, _ := os.ReadFile(f.dir + "/failures/echo-server-1.yaml"); strings.Contains(string(plan), "UNRELATED") {
 		t.Errorf("the plan has a variable that the program does not name:\n%s", plan)
@@ -109,7 +114,7 @@ func TestBuildSettingsAndVariablesReachAGoProgram(t *testing.T) {
 	f.write("go.mod", "module example.com/echo\n\ngo 1.26.0\n")
 	f.write("main.go", strings.Replace(string(code), `strings.Join(os.Args[1:], " ")`, `strings.TrimSpace(first + second + os.Getenv("DEFECT"))`, 1)+"\nvar first, second string\n")
 	f.write("tagged.go", "//go:build payload\n\npackage main\n\nfunc init() { second = `load` }\n")
-	f.expect("DEFECT=exit "+oneEcho+"--bin .", 1, "exited with status 3", "--env NAME=VALUE")
+	f.expect("DEFECT=exit "+oneEcho+"--bin . --env DEFECT", 1, "exited with status 3", "--env NAME=VALUE")
 	for _, trim := range []string{"-trimpath=false", "-trimpath"} {
 		if out, err := exec.Command("go", "build", "-C", f.dir, trim, "-buildvcs=false", "-tags=payload", "-ldflags=-w -X 'main.first=wrong pay'", "-o", "echo").CombinedOutput(); err != nil {
 			t.Fatalf("%v: %s", err, out)

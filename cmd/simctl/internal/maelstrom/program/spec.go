@@ -120,11 +120,10 @@ func apply(env, changes []string) []string {
 	return env
 }
 
-// ambient matches the variables that describe a machine or a session, and those that look like secrets.
-var ambient = lazyregexp.New(`^(_|PWD|OLDPWD|SHLVL|SHELL|USER|LOGNAME|HOSTNAME|TERM|TZ|TMPDIR|LANG|LANGUAGE|LC_\w+|COLUMNS|LINES|SIM_BIN)$|` +
-	`(?i:TOKEN|SECRET|PASSW|CREDENTIAL|AUTH|PROXY|KEYS?$|_PASS$)`)
+// ambient matches the variables that describe a machine or a session.
+var ambient = lazyregexp.New(`^(_|PWD|OLDPWD|SHLVL|SHELL|USER|LOGNAME|HOSTNAME|TERM|TZ|TMPDIR|LANG|LANGUAGE|LC_\w+|COLUMNS|LINES|SIM_BIN)$`)
 
-// NamedVariables returns the variables of this process whose names occur in the program's code, as NAME=VALUE.
+// NamedVariables returns the names of the variables of this process that occur in the program's code.
 // They are likely to select its behaviour. Those that the program's Spec has are left out.
 func (p *Program) NamedVariables() (named []string) {
 	var candidates []string
@@ -141,7 +140,7 @@ func (p *Program) NamedVariables() (named []string) {
 		candidates = slices.DeleteFunc(candidates, func(entry string) bool {
 			found := mentions(string(code), nameOf(entry))
 			if found {
-				named = append(named, entry)
+				named = append(named, nameOf(entry))
 			}
 			return found
 		})
@@ -162,8 +161,7 @@ func mentions(code, name string) bool {
 	return regexp.MustCompile(`["'\x60]` + name + `["'\x60]|env\.` + name + `\b|\$\{?` + name + `\b|\b` + name + `\b[^{}]*\}\s*=\s*process\.env`).MatchString(code)
 }
 
-// OpenBin opens what --bin names, with all that this process would pass on to it unrecorded: the settings of a
-// wrapper and of GOFLAGS, and the variables that its code names.
+// OpenBin opens what --bin names, with the settings of a wrapper and of GOFLAGS.
 func OpenBin(spec Spec, args []string) (*Program, []string, error) {
 	if inner, innerArgs, err := Unwrap(spec, args); err == nil {
 		inner.Native = spec.Native
@@ -177,13 +175,5 @@ func OpenBin(spec Spec, args []string) (*Program, []string, error) {
 		spec.Build = DefaultSettings()
 	}
 	p, err := Open(spec)
-	if err != nil {
-		return nil, nil, err
-	}
-	if named := p.NamedVariables(); len(named) > 0 {
-		spec = p.Spec
-		spec.Env = slices.Concat(spec.Env, named)
-		p, err = Open(spec)
-	}
 	return p, args, err
 }

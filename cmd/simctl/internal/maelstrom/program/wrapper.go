@@ -104,13 +104,13 @@ func unwrap(s Spec, text string, args []string) (Spec, []string, error) {
 	})
 }
 
-// assigns reports whether a script sets the variable of an entry outside a comment, and a plan may store it without being asked to.
+// assigns reports whether a script spells an entry out, outside a comment. Its value is then no secret of the environment.
 func assigns(script, entry string) bool {
-	name := nameOf(entry)
+	name, value, _ := strings.Cut(entry, "=")
 	if ambient.MatchString(name) || loadsCode(entry) {
 		return false
 	}
-	return regexp.MustCompile(`\b` + regexp.QuoteMeta(name) + `=`).MatchString(anyComment.ReplaceAllString(script, ""))
+	return regexp.MustCompile(`\b` + regexp.QuoteMeta(name) + `=(\$\{\w+:?[-=])?["']?` + regexp.QuoteMeta(value) + `($|[\s"';}])`).MatchString(anyComment.ReplaceAllString(script, ""))
 }
 
 // endWithExec puts exec before the last command of a script.

@@ -8,6 +8,8 @@ func TestACommentAssignsNoVariable(t *testing.T) {
 		"NAME=${0##*/} MODE=x ./node": true,
 		"# usage: MODE=x ./run.sh":    false,
 		"./node # try MODE=x":         false,
+		"export MODE=$MODE":           false,
+		"export MODE=${MODE:-x}":      true,
 	} {
 		if got := assigns(script, "MODE=x"); got != want {
 			t.Errorf("%s: got %v, want %v", script, got, want)
