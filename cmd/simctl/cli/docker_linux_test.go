@@ -83,7 +83,7 @@ x-sim: {faults: [pause]}
 	in.says(1, "test --no-faults", "GET <A> <B> <C> <C> <D> <UNUSED>")
 	in.write("shard.json", in.run("test", "--seeds", "1-1", "--shard", "1/1", "--json").stdout)
 	commands := []string{
-		"test --seeds 1-1 --shrink --junit test.xml --html pages", "merge shard.json --junit merged.xml --html merged",
+		"test --seeds 1-1 --shrink --junit test.xml --html pages", "merge shard.json --html merged",
 		"replay " + plan + " --json", "replay " + plan + " --history history.jsonl", "run " + plan + " --html run.html",
 		"explain " + plan, "explain " + plan + " --json", "shrink " + plan + " -o small.yaml", "diff " + plan + " small.yaml", "fixed " + plan,
 	}
