@@ -7,6 +7,31 @@ import (
 	"strings"
 )
 
+// Unedited reports whether a file is a plan that can be replaced without losing a person's work: it has the
+// fingerprint of its content, and no line that is only a comment.
+func Unedited(data []byte) bool {
+	root, err := parse("", data)
+	if err != nil || root == nil {
+		return false
+	}
+	for line := range strings.Lines(string(data)) {
+		if strings.HasPrefix(strings.TrimSpace(line), "#") {
+			return false
+		}
+	}
+	return root.child("expect").child("plan").text == fingerprint(root)
+}
+
+// child is the value of a key, or an empty node.
+func (n *node) child(key string) *node {
+	for _, p := range n.pairs {
+		if p.key.text == key {
+			return p.value
+		}
+	}
+	return &node{}
+}
+
 // fingerprint identifies what a plan asks for, whatever it expects. Comments, quotes and
 // spaces do not count, so that a plan can be explained without becoming another.
 func fingerprint(root *node) string {

@@ -4,11 +4,13 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"path"
 	"path/filepath"
 	"strings"
 	"sync"
+	"syscall"
 	"testing"
 
 	"distsim/faults"
@@ -86,7 +88,7 @@ func (r *runner) withReport(plan string, report page.Run) files {
 	var text bytes.Buffer
 	err := page.Write(&text, report)
 	if err == nil {
-		err = os.WriteFile(pageFile(plan), text.Bytes(), 0o644)
+		err = writePage(pageFile(plan), text.Bytes())
 	}
 	if err != nil {
 		f.problem = fmt.Sprintf("cannot write the HTML report: %v\n", err)
@@ -94,6 +96,31 @@ func (r *runner) withReport(plan string, report page.Run) files {
 	}
 	f.report = pageFile(plan)
 	return f
+}
+
+// writePage replaces only an earlier report. It leaves no part of one behind, which would keep a full disk from taking a plan.
+func writePage(file string, text []byte) error {
+	if info, err := os.Stat(file); err == nil && info.Size() > 0 && !isPage(file) {
+		return fmt.Errorf("%s exists, and is not %s; move it away", file, page.Kind)
+	}
+	err := os.WriteFile(file, text, 0o644)
+	if errors.Is(err, syscall.ENOSPC) {
+		os.Remove(file)
+	}
+	return err
+}
+
+// removePage removes a file if it is a report, and reports whether it has.
+func removePage(file string) bool { return isPage(file) && os.Remove(file) == nil }
+
+func isPage(file string) bool {
+	f, err := os.Open(file)
+	if err != nil {
+		return false
+	}
+	defer f.Close()
+	start, _ := io.ReadAll(io.LimitReader(f, 1<<10))
+	return page.Is(start)
 }
 
 // pageFile is where the HTML report of a plan's run is.

@@ -126,7 +126,7 @@ func (f *finds) replace(file string) {
 	}
 	if f.last != "" && f.last != file {
 		_ = os.Remove(filepath.FromSlash(f.last)) // it is only one too many
-		_ = os.Remove(filepath.FromSlash(pageFile(f.last)))
+		removePage(filepath.FromSlash(pageFile(f.last)))
 	}
 	if f.last != file {
 		f.last = ""

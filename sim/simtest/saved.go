@@ -13,6 +13,7 @@ import (
 	"distsim/internal/failure/cause"
 	"distsim/internal/guests"
 	"distsim/internal/hunt"
+	"distsim/internal/text/numbered"
 	"distsim/sim"
 	"distsim/sim/history/ops"
 	"distsim/sim/input/escape"
@@ -184,23 +185,31 @@ func (s site) keep(plan faults.Plan) (file string, err error) {
 }
 
 // fileFor names a plan after its seed. A plan that stands there already and says
-// something else, because it was edited or the code has changed since, stays; the new
-// one then gets the hash of its run as a second name.
+// something else, or was edited, stays; the new one then gets the hash of its run as a
+// second name, and a number if that is taken too.
 func (s site) fileFor(plan faults.Plan) string {
 	return free(fmt.Sprintf("%s/seed-%d", s.folder(), plan.Seed), plan)
 }
 
 func free(name string, plan faults.Plan) string {
-	if exists(name+".yaml") && !holds(name+".yaml", plan) {
-		return fmt.Sprintf("%s-%.8s.yaml", name, plan.Expect.Hash)
+	isFree := func(file string) bool { return !exists(file) || holds(file, plan) }
+	if isFree(name + ".yaml") {
+		return name + ".yaml"
 	}
-	return name + ".yaml"
+	return numbered.First(fmt.Sprintf("%s-%.8s.yaml", name, plan.Expect.Hash), isFree)
 }
 
-// holds reports whether a file holds the plan, whatever it expects.
+// holds reports whether a file holds the plan without edits, whatever it expects.
 func holds(file string, plan faults.Plan) bool {
-	old, err := planfile.Read(file)
+	data, err := limited.ReadFile(file, limited.Plan)
 	if err != nil {
+		return false
+	}
+	if whole, err := planfile.Encode(plan); err == nil && bytes.Equal(data, whole) { // a plan without a hash has no fingerprint
+		return true
+	}
+	old, err := planfile.Decode(file, data)
+	if err != nil || !planfile.Unedited(data) {
 		return false
 	}
 	old.Expect, plan.Expect, plan.Comments = nil, nil, nil

@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"runtime"
 	"strings"
+	"syscall"
 	"testing"
 	"time"
 
@@ -66,6 +67,9 @@ func (r *runner) withSmall(t testing.TB, o *Outcome, notes string) string {
 		bare := saved.bare
 		saved = r.filesOf(o, saved.plan)
 		saved.bare = bare
+	}
+	if !exists(saved.report) { // it has made room for the shrunk plan
+		saved.report = ""
 	}
 	return o.footer(saved, notes)
 }
@@ -207,11 +211,7 @@ func (s site) unfinished(left *shrunk.Unfinished, file string) (lines, command s
 	if left.Notes == nil {
 		return "", ""
 	}
-	out := file
-	if !shrunk.Name.MatchString(file) {
-		out = strings.TrimSuffix(file, ".yaml") + "-small.yaml"
-	}
-	words := append([]string{s.simctl(), "explain", s.fromRoot(file), "-o", s.fromRoot(out)}, left.Flags()...)
+	words := append([]string{s.simctl(), "explain", s.fromRoot(file), "-o", s.fromRoot(shrunk.Next(file))}, left.Flags()...)
 	return "\n" + strings.Join(left.Notes, "\n") + "\n", strings.Join(words, " ")
 }
 
@@ -242,6 +242,9 @@ func (r *runner) keepShrunk(t testing.TB, f *triage.Failure, original string) fi
 		plan.Comments = a.Comments
 	}
 	place, err := r.site.keepSmall(original, plan)
+	if errors.Is(err, syscall.ENOSPC) && removePage(pageFile(original)) { // the plan can give the report again
+		place, err = r.site.keepSmall(original, plan)
+	}
 	if err != nil {
 		return unsaved(plan, err)
 	}

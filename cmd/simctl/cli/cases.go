@@ -19,7 +19,7 @@ func (a *app) cases(ctx context.Context, s *scenarios.Scenario, f *runFlags) err
 	case f.list:
 		return fmt.Errorf("--list-operations: %s is many runs; select a single case with --plan FILE", s.Name)
 	}
-	out, err := a.openSide("--out", "raft-57.yaml", f.out, f.json, false)
+	out, err := a.openSide("--out", "raft-57.yaml", f.out, files.Plan, f.json, false)
 	if err != nil {
 		return err
 	}

@@ -16,6 +16,7 @@ import (
 	"distsim/checker/levels"
 	"distsim/checker/recorded"
 	"distsim/checker/txn"
+	"distsim/cmd/simctl/internal/failure"
 	"distsim/cmd/simctl/internal/files"
 	"distsim/internal/doubt"
 )
@@ -78,7 +79,7 @@ Exit status: 0 all pass, 1 a history fails, 2 usage error or unreadable file,
 			if f.given("html") && len(args) > 1 {
 				return fmt.Errorf("--html takes one history, not %d; check them one at a time", len(args))
 			}
-			if f.page, err = a.openSide("--html", "anomaly.html", f.html, f.json, f.given("html")); err != nil {
+			if f.page, err = a.openSide("--html", "anomaly.html", f.html, failure.PageKind, f.json, f.given("html")); err != nil {
 				return err
 			}
 			return a.checkFiles(args, opt, f)

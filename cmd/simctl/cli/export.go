@@ -50,7 +50,7 @@ Exit status: 0 written, whatever the verdict, 2 usage error, 130 interrupted.`,
 			}
 			out := a.out.file()
 			if cmd.Flags().Changed("out") {
-				if out, err = a.openSide("--out", "raft-57.json", f.out, false, true); err != nil {
+				if out, err = a.openSide("--out", "raft-57.json", f.out, files.Kind{Name: "an export with --format " + format.Name, Is: format.Is}, false, true); err != nil {
 					return err
 				}
 			}
@@ -86,7 +86,7 @@ func (a *app) exportImages(cmd *cobra.Command, args []string, f *exportFlags) er
 	if flags := cmd.Flags(); flags.Changed("format") || flags.Changed("out") || flags.Changed("key") {
 		return errors.New("--images writes only the images; export the run with another command")
 	}
-	out, err := a.openSide("--images", "images.tar", f.images, false, true)
+	out, err := a.openSide("--images", "images.tar", f.images, imagesKind, false, true)
 	if err != nil {
 		return err
 	}

@@ -16,8 +16,8 @@ func TestExportWritesEveryFormat(t *testing.T) {
 	dir := t.TempDir()
 	for _, f := range export.Formats() {
 		in := &invocation{t: t, dir: dir, real: true}
-		toFile := in.run("export", "split-brain", "--set", "ops=40", "--format", f.Name, "-o", "out")
-		data, err := os.ReadFile(filepath.Join(dir, "out"))
+		toFile := in.run("export", "split-brain", "--set", "ops=40", "--format", f.Name, "-o", f.Name)
+		data, err := os.ReadFile(filepath.Join(dir, f.Name))
 		hasNote := f.Name == "jepsen" // about keys; see TestExportForKnossos
 		if toFile.code != 0 || toFile.stdout != "" || (toFile.stderr != "") != hasNote || err != nil {
 			t.Errorf("%s: exit %d, %v\n%.500s%s", f.Name, toFile.code, err, toFile.stdout, toFile.stderr)
@@ -97,9 +97,9 @@ func TestExportOfAGoTest(t *testing.T) {
 	if r := inModule(t, "").run("export", plans[0], "--format", "porcupine"); r.code != 0 || !strings.Contains(r.stdout, `"Description":"c1#1 write(1)`) {
 		t.Errorf("porcupine: exit %d, want a page with write(1)\n%s", r.code, r.stderr)
 	}
-	file := filepath.Join(out, "history")
-	for _, command := range [][]string{{"export", plans[0], "--format", "jepsen", "-o", file}, {"replay", plans[0], "--history", file}} {
-		if r := inModule(t, "").run(command...); r.code != 0 {
+	for _, command := range [][]string{{"export", plans[0], "--format", "jepsen", "-o"}, {"replay", plans[0], "--history"}} {
+		file := filepath.Join(out, command[0])
+		if r := inModule(t, "").run(append(command, file)...); r.code != 0 {
 			t.Fatalf("%v: exit %d\n%s", command, r.code, r.stderr)
 		}
 		if r := inModule(t, "").run("check", file, "--initial", "0"); r.code != 1 || !strings.Contains(r.stdout, "read") {

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"path/filepath"
 	"runtime"
 	"strconv"
 	"time"
@@ -197,7 +198,18 @@ func (f *huntFlags) addResults(cmd *cobra.Command) {
 }
 
 func (f *huntFlags) checkDirs() error {
-	return cmp.Or(checkDir("--out", f.out), checkDir("--html", f.html))
+	return cmp.Or(checkDir("--out", f.out), checkPagesDir(f.html))
+}
+
+// checkPagesDir is checkDir for --html, which also writes an index.
+func checkPagesDir(dir string) error {
+	if err := checkDir("--html", dir); err != nil || dir == "" {
+		return err
+	}
+	if err := failure.PageKind.Check(filepath.Join(dir, failure.Index)); err != nil {
+		return in("--html", err)
+	}
+	return nil
 }
 
 // checkDir fails if the folder of a flag cannot take files; "" is none.
@@ -245,7 +257,7 @@ func (f *huntFlags) check(a *app, cmd *cobra.Command) (err error) {
 	if (changed("for") || changed("cpu-time")) && !f.chosen {
 		f.seeds = seedRange{from: 1, to: math.MaxUint64, open: true}
 	}
-	if f.junit, err = a.openSide("--junit", "sim.xml", f.xml, f.json, changed("junit")); err != nil {
+	if f.junit, err = a.openSide("--junit", "sim.xml", f.xml, junitKind, f.json, changed("junit")); err != nil {
 		return err
 	}
 	return f.readKnown()

@@ -42,6 +42,9 @@ func (a *app) tryPlans(ctx context.Context, plans *failure.Finds, f *huntFlags) 
 		if settings.Plans, err = hunt.PlansIn(f.planDir); err != nil {
 			return in("--plans", files.Cannot("read", f.planDir, err))
 		}
+		for _, file := range settings.Plans {
+			files.MarkInput(file)
+		}
 		if err := hunt.Misnamed(f.planDir, slices.Concat(settings.Plans, f.known.Plans())); err != nil {
 			return err
 		}

@@ -11,6 +11,7 @@ import (
 	"distsim/internal/checking/witness"
 	"distsim/internal/doubt"
 	"distsim/internal/failure/cause"
+	"distsim/internal/failure/shrunk"
 	"distsim/internal/hunt"
 	"distsim/scenarios"
 	"distsim/sim/transcript/phrase"
@@ -276,8 +277,8 @@ func (a *app) nextSteps(rep *scenarios.HuntReport, x *scenarios.Failure) (out []
 		out = append(out, "shrunk: "+printable(a.env.Replay(x.Small.Artifact))+"   # "+x.Small.Size.String())
 	}
 	if x.Small != nil && x.Small.CutShort {
-		file := files.Arg(x.Small.Artifact)
-		out = append(out, "continue: "+printable(a.env.Command("shrink", file, "-o", file))+"   # shrinking was cut short")
+		file, next := files.Arg(x.Small.Artifact), files.Arg(shrunk.Next(x.Small.Artifact))
+		out = append(out, "continue: "+printable(a.env.Command("shrink", file, "-o", next))+"   # shrinking was cut short")
 	}
 	return append(out, a.explainStep(rep, x)...)
 }

@@ -103,7 +103,7 @@ func openProgress(asked bool, path string) (*progressFile, error) {
 	if state, err = lesson.ReadState(data); err != nil {
 		return nil, fmt.Errorf("--state: %s: %w", path, err)
 	}
-	if _, err := files.Open(path); err != nil {
+	if _, err := files.Open(path, files.Verified); err != nil {
 		return nil, in("--state", err)
 	}
 	return &progressFile{path, state}, nil
@@ -119,7 +119,7 @@ func (p *progressFile) enter(name string, r lesson.Result) error {
 	if err != nil {
 		return err
 	}
-	out, err := files.Open(p.path)
+	out, err := files.Open(p.path, files.Verified)
 	if err != nil {
 		return in("--state", err)
 	}

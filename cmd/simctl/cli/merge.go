@@ -40,7 +40,7 @@ Exit status: 0 PASS, 1 a violation, 2 usage error or reports that do not belong 
 			return nil
 		},
 		RunE: func(_ *cobra.Command, paths []string) error {
-			if err := checkDir("--html", f.html); err != nil {
+			if err := checkPagesDir(f.html); err != nil {
 				return err
 			}
 			rep, err := failure.Merge(paths)

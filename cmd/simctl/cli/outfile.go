@@ -3,6 +3,7 @@ package cli
 import (
 	"fmt"
 
+	"distsim/cmd/simctl/internal/failure"
 	"distsim/cmd/simctl/internal/files"
 	"distsim/internal/failure/cause"
 	"distsim/scenarios"
@@ -12,7 +13,7 @@ import (
 const standardOutput = "-"
 
 // openOut opens the file of a flag, or returns nil for "". By any other name, standard output stays in order with the results.
-func (a *app) openOut(flag, path string) (*files.Out, error) {
+func (a *app) openOut(flag, path string, kind files.Kind) (*files.Out, error) {
 	if path == "" {
 		return nil, nil
 	}
@@ -23,7 +24,7 @@ func (a *app) openOut(flag, path string) (*files.Out, error) {
 		defer a.out.cede()
 		return a.out.file(), nil
 	}
-	out, err := files.Open(path)
+	out, err := files.Open(path, kind)
 	if err != nil {
 		return nil, in(flag, err)
 	}
@@ -34,11 +35,11 @@ func (a *app) openOut(flag, path string) (*files.Out, error) {
 }
 
 // openSide is where a document beside the report goes, or nil.
-func (a *app) openSide(flag, example, path string, asJSON, given bool) (*files.Out, error) {
+func (a *app) openSide(flag, example, path string, kind files.Kind, asJSON, given bool) (*files.Out, error) {
 	if given && path == "" {
 		return nil, fmt.Errorf("%s: want a file, such as %s", flag, example)
 	}
-	out, err := a.openOut(flag, path)
+	out, err := a.openOut(flag, path, kind)
 	if out != nil && out.Stdout && asJSON {
 		return nil, fmt.Errorf("--json also writes to %s; name a file, or omit --json", out.Path)
 	}
@@ -68,5 +69,5 @@ const pageFlag = "write an HTML report of the run to `FILE`"
 
 // openPage is where a page goes, or nil.
 func (a *app) openPage(path string, asJSON, given bool) (*files.Out, error) {
-	return a.openSide("--html", "raft-57.html", path, asJSON, given)
+	return a.openSide("--html", "raft-57.html", path, failure.PageKind, asJSON, given)
 }

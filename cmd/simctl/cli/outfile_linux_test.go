@@ -53,7 +53,7 @@ func TestOutRefusesReadOnlyFiles(t *testing.T) {
 func TestOutFollowsLinks(t *testing.T) {
 	in := fixtureIn(t, t.TempDir())
 	in.do(os.MkdirAll(filepath.Join(in.dir, "deep", "er"), 0o755))
-	in.write("deep/target.yaml", "old")
+	in.write("deep/target.yaml", "")
 	for link, to := range map[string]string{
 		"there.yaml": "deep/target.yaml", "missing.yaml": "deep/new.yaml", "twice.yaml": "there.yaml",
 		"folder": "deep/er", "deep/er/up.yaml": "../up.yaml", "loop.yaml": "loop.yaml", "nowhere": "not/there",

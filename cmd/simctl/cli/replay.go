@@ -71,7 +71,7 @@ section, 0 and 1 are as for 'simctl run'. 2 usage error, 3 inconclusive, 130 int
 			if f.page, err = a.openPage(f.html, f.json, cmd.Flags().Changed("html")); err != nil {
 				return err
 			}
-			if f.history, err = a.openSide("--history", "raft-57.jsonl", f.ops, f.json, cmd.Flags().Changed("history")); err != nil {
+			if f.history, err = a.openSide("--history", "raft-57.jsonl", f.ops, historyKind, f.json, cmd.Flags().Changed("history")); err != nil {
 				return err
 			}
 			file, err := a.picked(cmd, args, &f.pickFlags)
@@ -134,11 +134,11 @@ func (a *app) retell(file *subject.Plan, stop *sim.Breakpoint, f *replayFlags) e
 	} else {
 		run.Report.Stories = run.Result.Stories()
 	}
-	if err := failure.SavePage(f.page, file.Subject, run); err != nil {
-		return in("--html", err)
-	}
 	if err := saveHistory(f.history, file.Subject, run); err != nil {
 		return in("--history", err)
+	}
+	if err := failure.SavePage(f.page, file.Subject, run); err != nil {
+		return in("--html", err)
 	}
 	doc := asExpected(run, file.Plan.Expect)
 	if stop == nil && (f.json || f.view.trace || a.verbose) {

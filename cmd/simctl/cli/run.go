@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"distsim/cmd/simctl/internal/failure"
+	"distsim/cmd/simctl/internal/files"
 	"distsim/cmd/simctl/internal/subject"
 	"distsim/scenarios"
 	"distsim/sim"
@@ -140,7 +141,7 @@ func (a *app) runOnce(name string, f *runFlags) error {
 		return err
 	}
 	s := plan.Scenario
-	out, err := a.openSide("--out", "raft-57.yaml", f.out, f.json, false)
+	out, err := a.openSide("--out", "raft-57.yaml", f.out, files.Plan, f.json, false)
 	if err != nil {
 		return err
 	}
@@ -148,7 +149,7 @@ func (a *app) runOnce(name string, f *runFlags) error {
 	if err != nil {
 		return err
 	}
-	history, err := a.openSide("--history", "raft-57.jsonl", f.ops, f.json, f.opsAsked)
+	history, err := a.openSide("--history", "raft-57.jsonl", f.ops, historyKind, f.json, f.opsAsked)
 	if err != nil {
 		return err
 	}

@@ -73,7 +73,7 @@ Exit status: 0 shrunk, 1 the run passes or does not violate --property, 2 usage 
 
 // process runs a plan, and has its failure shrunk until that is done or interrupted.
 func (a *app) process(verb string, file *subject.Plan, f *shrinkFlags, o failure.Options) (*failure.Report, error) {
-	out, err := a.openOut("--out", f.out)
+	out, err := a.openOut("--out", f.out, files.Plan)
 	if err != nil {
 		return nil, err
 	}

@@ -27,9 +27,9 @@ func TestShrinkGoesOn(t *testing.T) {
 	}
 	in.run("run", "stale-read", "--out", "whole.yaml")
 	want(2, "shrink whole.yaml --records 1e6", "want a whole number")
-	want(0, "explain whole.yaml --records 1000 -o small.yaml", "Shrinking was cut short", " explain small.yaml -o small.yaml\n")
-	want(0, "shrink whole.yaml --records 1000 -o small.yaml", "Shrinking was cut short: its budget of 1,000 records ran out.\n", " shrink small.yaml -o small.yaml\n")
-	if out := want(0, "shrink small.yaml -o small.yaml", "params: ", "clients 4 → "); strings.Contains(out, "cut short") {
+	want(0, "explain whole.yaml --records 1000 -o cut.yaml", "Shrinking was cut short", " explain cut.yaml -o cut-small.yaml\n")
+	want(0, "shrink whole.yaml --records 1000 -o cut.yaml", "Shrinking was cut short: its budget of 1,000 records ran out.\n", " shrink cut.yaml -o cut-small.yaml\n")
+	if out := want(0, "shrink cut.yaml -o small.yaml", "params: ", "clients 4 → "); strings.Contains(out, "cut short") {
 		t.Errorf("the search has ended by itself:\n%s", out)
 	}
 	want(0, "explain whole.yaml", "\nparams: ", "clients 4 → ")

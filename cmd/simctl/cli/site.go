@@ -52,7 +52,7 @@ func (a *app) writeSite(ctx context.Context, dir string, own []string) error {
 	}
 	size := 0
 	for _, f := range all {
-		if err := files.WriteInto(dir, f.Name, f.Data); err != nil {
+		if err := files.WriteInto(dir, f.Name, files.Verified, f.Data); err != nil {
 			return err
 		}
 		size += len(f.Data)

@@ -9,6 +9,7 @@ import (
 	"golang.org/x/term"
 
 	"distsim/cmd/simctl/internal/failure"
+	"distsim/cmd/simctl/internal/files"
 	"distsim/cmd/simctl/internal/subject"
 	"distsim/cmd/simctl/step"
 	"distsim/faults"
@@ -87,7 +88,7 @@ func readDisplayed(s *scenarios.Scenario, r *run.Result) {
 
 // saveBranch writes the plan of a run, and says how to repeat it.
 func (a *app) saveBranch(file string, r *run.Result) (string, error) {
-	out, err := a.openSide("save", "branch.yaml", file, false, true)
+	out, err := a.openSide("save", "branch.yaml", file, files.Plan, false, true)
 	if err != nil {
 		return "", err
 	}

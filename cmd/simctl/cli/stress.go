@@ -17,6 +17,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"distsim/cmd/simctl/internal/failure"
 	"distsim/cmd/simctl/internal/files"
 	"distsim/cmd/simctl/internal/stress"
 	"distsim/cmd/simctl/internal/stress/gotest"
@@ -82,12 +83,15 @@ to stall, and the other flags as in earlier releases, so that their replay comma
 
 Each run is a new process with a simulated disk and network. It sees copies of the files of its
 Go modules, and no other real file or variable, except --env.
-A test that fails on every seed is also run with go test, on the real machine, except in a
-course lab. That run gets a minute, unless you give --timeout, --count or --shuffle. It is
-unsupported, which is not a failure, only if the cause is known: it needs a longer --timeout,
-or it passes there and uses something that a guest lacks. If it passes there and hangs or
-times out here for no known reason, it is inconclusive. So is a test that reruns show to fail
-only because computing takes no virtual time.
+A test that fails on every seed is unsupported, which is not a failure, only if the cause is
+known: it needs a longer --timeout, or something that a guest lacks. If there is only a hint of
+that, or if it hangs, it is inconclusive. So is a test that reruns show to fail only because
+computing takes no virtual time.
+
+No test runs outside the simulator unless you give --real-machine. Then a test that fails on
+every seed is also run with go test, except in a course lab, and is a failure if it fails there
+too. That run can change your files. It gets a minute, unless you give --timeout, --count or
+--shuffle.
 
 With --with, each run also gets a fresh copy of the installed PostgreSQL or Redis on localhost,
 and variables such as PGHOST, DATABASE_URL and REDIS_URL. go test is then never run, so a test
@@ -131,10 +135,10 @@ func (a *app) stress() *cobra.Command {
 			if err := f.check(f.set.Changed); err != nil {
 				return err
 			}
-			if f.junit, err = a.openSide("--junit", "stress.xml", f.xml, f.json || f.Events, f.set.Changed("junit")); err != nil {
+			if f.junit, err = a.openSide("--junit", "stress.xml", f.xml, junitKind, f.json || f.Events, f.set.Changed("junit")); err != nil {
 				return err
 			}
-			f.page, err = a.openSide("--html", "run.html", f.html, f.json || f.Events, f.set.Changed("html"))
+			f.page, err = a.openSide("--html", "run.html", f.html, failure.PageKind, f.json || f.Events, f.set.Changed("html"))
 			if err != nil {
 				return err
 			}
@@ -164,6 +168,7 @@ func (f *stressFlags) add(cmd *cobra.Command) {
 	flags.StringVar(&f.opt.Server, "server", "", "report the fields and RPCs of each value of `TYPE[:FIELD]`, named by that field; or none (default: the Raft of a course lab)")
 	flags.StringVar(&f.opt.RPC, "rpc", "", "with --server: the `FUNCTIONS` that send an RPC, such as call or Client.Call (default: those of labrpc or net/rpc)")
 	flags.StringArrayVar(&f.opt.State, "state", nil, "in a course lab, show a field to Raft's invariants, as `NAME=FIELD`; repeat it for vote, log, commit, snapshot and snapshotTerm")
+	flags.BoolVar(&f.opt.RealMachine, "real-machine", false, "also run a test that fails on every seed with go test, where it can change real files")
 	flags.BoolVar(&f.opt.Unpaced, "unpaced", false, "let the clerks and RPCs of a course lab run as fast as they can, which can take hours")
 	flags.StringVar(&f.html, "html", "", "write the servers of the run, or of the first failure, to `FILE` as an HTML report with a player")
 	flags.StringVar(&f.run, "run", "", "only the tests that match this `REGEX`, as in go test")

@@ -87,7 +87,7 @@ func TestSweepStressIsInconclusiveWithoutASupportedTest(t *testing.T) {
 		"TakesLong|Skips|PassMain --accept unjudged-test": {0, "PASS (2 tests not judged), 1 of 3 tests passed"},
 		"HiddenWait|Skips|PassMain":                       {3, "INCONCLUSIVE, 1 of 3 tests passed, 1 inconclusive"},
 	} {
-		r := in.run(strings.Fields("stress ./features --seeds 1-2 --timeout 1m --run " + pattern)...)
+		r := in.run(strings.Fields("stress ./features --real-machine --seeds 1-2 --timeout 1m --run " + pattern)...)
 		if r.code != want.code || !strings.Contains(r.stdout, want.verdict) || !strings.Contains(r.stdout, "skipped: TestSkips") {
 			t.Errorf("%s: exit code %d, want %v and the skipped test\n%s%s", pattern, r.code, want, r.stdout, r.stderr)
 		}

@@ -44,7 +44,8 @@ func TestSweepStressTakesTheFlagsOfGoTest(t *testing.T) {
 		{"", "./after -run Idle -json", 0, `always left idle`},
 		{"", "--leaks some", 2, `want on, all or off`},
 		{"", "-args -absent", 2, `not defined: -absent`},
-		{"", "-count=2", 1, `2 of 4 tests failed.*has left a name\n[^\n]*with go test too.*registered twice\n[^\n]*with go test too`},
+		{"", "-count=2 --json", 1, `"go_test": 0.*--real-machine compares`},
+		{"", "-count=2 --real-machine", 1, `2 of 4 tests failed.*has left a name\n[^\n]*with go test too.*registered twice\n[^\n]*with go test too`},
 		{"", "-shuffle=on -failfast -j1", 1, `1 of 4 tests failed[^\n]*\([2-9] runs`},
 		{"", "-shuffle=on -json", 1, `"Action":"fail","Package":"[^"]*/habits","Test":"TestStartsEmpty"`},
 		{"", "-shuffle=on ./broken -junit /dev/stdout", 1, `tests="4" failures="1" errors="0" skipped="1".*errors="1"`},
@@ -83,7 +84,7 @@ func TestSweepStressNamesSubtests(t *testing.T) {
 		{"-run OfSteps", 0, `PASS \(2 subtests not judged\), 1 of 1 test passed`},
 		{"-run ThatLeaks -skip Other", 1, `--skip '\^TestSuiteThatLeaks\$/\^tool\$\|Other'`},
 	} {
-		out, code := stressWith(t, "", "./features --seeds 1-12 "+c.args)
+		out, code := stressWith(t, "", "./features --real-machine --seeds 1-12 "+c.args)
 		if code != c.code || !regexp.MustCompile("(?s)"+c.want).MatchString(out) {
 			t.Errorf("%s: exit code %d, want %d and %s in\n%s", c.args, code, c.code, c.want, out)
 		}

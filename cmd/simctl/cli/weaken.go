@@ -3,6 +3,7 @@ package cli
 import (
 	"context"
 	"fmt"
+	"path/filepath"
 	"slices"
 
 	"github.com/spf13/cobra"
@@ -141,8 +142,13 @@ func (a *app) saveWeakened(dir, name string, r *weaken.Report) error {
 			fmt.Fprintf(a.err, "simctl: --out: no plan for %s: %s\n", x.Name, whyNoPlan(x))
 			continue
 		}
-		if err := files.SaveInto(dir, name+"-"+x.Name+".yaml", *x.Plan); err != nil {
+		usual := name + "-" + x.Name + ".yaml"
+		file, err := files.SaveInto(dir, usual, *x.Plan)
+		if err != nil {
 			return err
+		}
+		if filepath.Base(file) != usual {
+			a.env.Notef("%s was kept; the new plan is %s", usual, file)
 		}
 	}
 	return nil

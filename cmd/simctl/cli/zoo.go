@@ -184,6 +184,10 @@ func (a *app) buildBug(ctx context.Context, root string, patches []*zoo.Patch, f
 	if err != nil {
 		return in("--build", err)
 	}
+	built := files.Kind{Name: "a simctl that zoo --build has made", Is: func([]byte) bool { return zoo.IsBuild(to) }}
+	if _, err := files.Open(f.build, built); err != nil {
+		return in("--build", err)
+	}
 	if err := p.Build(ctx, root, f.main, to); err != nil {
 		return err
 	}

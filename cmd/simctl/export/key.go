@@ -16,7 +16,7 @@ import (
 // JepsenKey is the format jepsen for one key of a key-value store, written as a register with plain
 // values. Knossos's cas-register needs that: it has no keys, and takes [key value] for a value.
 func JepsenKey(key string) Format {
-	return Format{Name: "jepsen", Shows: "the history of one key in EDN, for Knossos", Values: true, write: func(w io.Writer, r *Run) error {
+	return Format{Name: "jepsen", is: isJepsen, Shows: "the history of one key in EDN, for Knossos", Values: true, write: func(w io.Writer, r *Run) error {
 		one, err := onKey(r.Result.Operations, key)
 		if err != nil {
 			return err

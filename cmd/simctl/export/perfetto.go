@@ -70,7 +70,7 @@ type place struct {
 func perfettoTrace(w io.Writer, r *Run) error {
 	x := r.Result
 	p := &perfetto{w: w, trace: x.Trace, tracks: map[sim.NodeID]*track{}, sent: map[uint64]place{}, open: map[uint64]string{}, end: x.End}
-	p.print(`{"displayTimeUnit":"ms","traceEvents":[`)
+	p.print(perfettoStart)
 	p.nameTracks(r)
 	records := x.Trace.Records()
 	for i := range records {
@@ -81,6 +81,8 @@ func perfettoTrace(w io.Writer, r *Run) error {
 	p.print("\n]}\n")
 	return p.err
 }
+
+const perfettoStart = `{"displayTimeUnit":"ms","traceEvents":[`
 
 func (p *perfetto) print(text string) {
 	if p.err == nil {

@@ -2,10 +2,14 @@ package zoo
 
 import (
 	"context"
+	"debug/buildinfo"
 	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
+	"runtime/debug"
+	"slices"
+	"strings"
 
 	"distsim/cmd/simctl/internal/sources"
 	"distsim/internal/child"
@@ -32,11 +36,22 @@ func Root(ctx context.Context, dir string) (string, error) {
 	return filepath.Dir(mod), nil
 }
 
+// builtTag marks a build with -trimpath, which does not record the flags of its linker.
+const builtTag = "distsim_zoo"
+
+// IsBuild reports whether a file is an executable that [Patch.Build] has made.
+func IsBuild(file string) bool {
+	info, err := buildinfo.ReadFile(file)
+	return err == nil && slices.ContainsFunc(info.Settings, func(s debug.BuildSetting) bool {
+		return s.Key == "-ldflags" && strings.Contains(s.Value, sources.MarkPatched) || s.Key == "-tags" && s.Value == builtTag
+	})
+}
+
 // build makes the executable of a main package, over an overlay if there is one.
 func build(ctx context.Context, root, main string, over *overlay, to string) error {
 	args := []string{"build", "-buildvcs=false", "-ldflags=-w " + sources.MarkPatched, "-o", to}
 	if child.IsTemp(root) { // lets the next copy use the build cache; elsewhere it would compile even the standard library again
-		args = append(args, "-trimpath")
+		args = append(args, "-trimpath", "-tags="+builtTag)
 	}
 	if over != nil {
 		args = append(args, "-overlay", over.file)

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"distsim/checker/story"
+	"distsim/cmd/simctl/internal/files"
 	"distsim/internal/child"
 	"distsim/scenarios"
 )
@@ -228,11 +229,12 @@ func (t *tour) keep(p *Patch, h *Hunt) error {
 	if t.Out == "" || h.Failure == nil {
 		return nil
 	}
-	if err := os.MkdirAll(t.Out, 0o777); err != nil {
+	out, err := files.OpenFree(t.Out, fmt.Sprintf("%s-%d.yaml", p.Name, h.Failure.Seed), files.Plan)
+	if err != nil {
 		return err
 	}
-	h.Failure.Artifact = filepath.Join(t.Out, fmt.Sprintf("%s-%d.yaml", p.Name, h.Failure.Seed))
-	return os.WriteFile(h.Failure.Artifact, h.plan, 0o666)
+	h.Failure.Artifact = out.Path
+	return out.Write(h.plan)
 }
 
 // check runs the control, and judges the bug.

@@ -262,7 +262,7 @@ func scenariosArrows() []Arrow {
 func cmdArrows() []Arrow {
 	belowCommands := []string{"std", own + "sim/...", own + "faults/...", own + "checker", own + "scenarios", own + "internal/...", simctl + "files"}
 	return []Arrow{
-		{simctl + "files", []string{"std", child, input, own + "faults/..."},
+		{simctl + "files", []string{"std", child, input, text, own + "faults/..."},
 			"a file knows nothing of what runs"},
 		{simctl + "subject", slices.Concat(belowCommands, []string{own + "checker/spec", own + "nodes/snowflake", own + "cmd/simctl/export", own + "cmd/internal/projects", simctl + "compose/...", simctl + "instrument", simctl + "maelstrom/...", simctl + "revision", simctl + "sources"}),
 			"what runs knows neither cobra nor what becomes of a failure"},

@@ -13,6 +13,7 @@ import (
 	"distsim/faults"
 	"distsim/faults/shrink"
 	"distsim/internal/semantics"
+	"distsim/internal/text/numbered"
 	"distsim/sim"
 	"distsim/sim/input/escape"
 	"distsim/sim/run"
@@ -49,7 +50,19 @@ func (all Changes) String() string {
 }
 
 // Name matches the file of a shrunk plan that a hunt or a test saved, after the name of the original's.
-var Name = regexp.MustCompile(`^(.*)-small(-[0-9a-f]{8})?\.yaml$`)
+var Name = regexp.MustCompile(`^(.*)-small(-[0-9a-f]{8})?(\.\d+)?\.yaml$`)
+
+// Next is an unused name for the result of shrinking the plan in a file.
+func Next(file string) string {
+	name := strings.TrimSuffix(file, ".yaml")
+	if m := Name.FindStringSubmatch(file); m != nil {
+		name = m[1]
+	}
+	return numbered.First(name+"-small.yaml", func(next string) bool {
+		_, err := os.Lstat(next)
+		return err != nil
+	})
+}
 
 // Link is the value of Expect.Original for a plan in one file that was shrunk from another; "" if either has
 // no file, or both are the same.

@@ -6,10 +6,12 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"os"
 	"slices"
 	"strings"
 
 	"distsim/cmd/simctl/internal/compose/project"
+	"distsim/cmd/simctl/internal/files"
 	"distsim/internal/guests/container"
 	"distsim/internal/guests/oci"
 )
@@ -26,6 +28,10 @@ func withImages(ctx context.Context, p *project.Project, progress func(string, .
 	complete := *p
 	complete.Services = slices.Clone(p.Services)
 	all := &images{ofService: map[string]*container.Image{}, volumes: map[string][]container.Volume{}}
+	files.MarkInput(os.Getenv(oci.Env))
+	for _, source := range p.Images {
+		files.MarkInput(source.Path)
+	}
 	finder := &oci.Finder{Sources: p.Images, Project: p.Name, Progress: progress}
 	var refusals []error
 	failed := map[string]bool{}

@@ -229,7 +229,7 @@ func RankForParent(file *subject.Plan, property, result string) error {
 	if err != nil {
 		return err
 	}
-	return os.WriteFile(result, data, 0o600)
+	return files.CreateIn(filepath.Dir(result), filepath.Base(result), data)
 }
 
 // save writes the shrunk plan. In a regular file, whose path it returns, the plan names the first original.
@@ -282,7 +282,7 @@ func (r *Report) Continue(verb string) (_ string, err error) {
 			return "", fmt.Errorf("cannot save the smallest plan so far: %w; name a file with -o", err)
 		}
 	}
-	words := append([]string{verb, files.Arg(file), "-o", files.Arg(file)}, r.Unfinished.Flags()...)
+	words := append([]string{verb, files.Arg(file), "-o", files.Arg(shrunk.Next(file))}, r.Unfinished.Flags()...)
 	if budget := r.From.Env.Budget; budget > 0 {
 		words = append(words, "--budget", fmt.Sprint(int64(budget)))
 	}
@@ -298,7 +298,7 @@ func (r *Report) keep() (string, error) {
 	if dir = filepath.Join(dir, "distsim", "unfinished"); err != nil || os.MkdirAll(dir, 0o700) != nil {
 		dir = "."
 	}
-	out, err := files.OpenIn(dir, fmt.Sprintf("%s-%016x.yaml", r.From.Name, r.Small.Hash))
+	out, err := files.OpenFree(dir, fmt.Sprintf("%s-%016x.yaml", r.From.Name, r.Small.Hash), files.Plan)
 	if err != nil {
 		return "", err
 	}

@@ -141,7 +141,7 @@ func (f *Finds) Process(ctx context.Context, x *scenarios.Failure, failed *scena
 	o.TextOnly = true
 	var unwritable error
 	if o.Shrink && x.Artifact != "" {
-		o.Out, unwritable = files.OpenIn(f.Dir, filepath.Base(shrunkFile(x.Artifact)))
+		o.Out, unwritable = files.OpenFree(f.Dir, filepath.Base(shrunkFile(x.Artifact)), files.Plan)
 	}
 	o.Shrink, failed.Report.Replay = o.Out != nil && unwritable == nil, Replay(f.Subject.Env, *x)
 	if r, err = Process(ctx, &subject.Plan{Subject: f.Subject, Plan: x.Plan, Path: x.Artifact}, failed, o); r.File != "" {

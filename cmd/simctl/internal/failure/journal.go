@@ -227,7 +227,7 @@ func (j *journal) write() {
 		err = checkJournalSize(data) // the last one that can be read stays
 	}
 	if err == nil {
-		err = files.WriteInto(j.dir, filepath.Base(j.path), data)
+		err = files.WriteInto(j.dir, filepath.Base(j.path), files.Verified, data)
 	}
 	if err != nil && j.trouble == nil {
 		j.env.Notef("--out: %s; the hunt continues without its journal", err)

@@ -14,7 +14,7 @@ func TestAFinishedJournalRemovesOnlyTheFoldersThatItMade(t *testing.T) {
 	root := t.TempDir()
 	dir := filepath.Join(root, "a", "b", "c")
 	j := &journal{dir: dir, path: filepath.Join(dir, "x.journal"), made: files.Missing(dir)}
-	if err := files.WriteInto(dir, "x.journal", nil); err != nil {
+	if err := files.WriteInto(dir, "x.journal", files.Verified, nil); err != nil {
 		t.Fatal(err)
 	}
 	j.close(false)

@@ -54,7 +54,7 @@ func WriteMatrix(dir, title string, m *matrix.Report, entries []page.Entry) erro
 	if err := index.Execute(&text, data); err != nil {
 		return err
 	}
-	return files.WriteInto(dir, "index.html", text.Bytes())
+	return files.WriteInto(dir, Index, PageKind, text.Bytes())
 }
 
 // tableOf has those of some columns in which the matrix has a cell.

@@ -46,7 +46,7 @@ func (f *Finds) store(seed uint64, plan []byte) (file string, err error) {
 			}
 		}
 		if bytes.Equal(withoutDigests(contentOf(file)), withoutDigests(plan)) {
-			return file, files.WriteInto(f.Dir, filepath.Base(file), plan)
+			return file, refresh(file, plan)
 		}
 	}
 }
@@ -57,7 +57,7 @@ func (f *Finds) storeExtra(seed uint64, kind, cause string, plan []byte) (file s
 		name := fmt.Sprintf("%s-%d-%s-%.3x.yaml", numbered(f.Subject.Name, n), seed, kind, sha256.Sum256([]byte(cause)))
 		file = filepath.Join(f.Dir, name)
 		if bytes.Equal(withoutDigests(contentOf(file)), withoutDigests(plan)) {
-			return file, files.WriteInto(f.Dir, name, plan)
+			return file, refresh(file, plan)
 		}
 		if hasContent(file) {
 			continue
@@ -67,6 +67,14 @@ func (f *Finds) storeExtra(seed uint64, kind, cause string, plan []byte) (file s
 			return file, err
 		}
 	}
+}
+
+// refresh gives the file of an equal plan the digests of today's code, unless the hunt has read it as an input.
+func refresh(file string, plan []byte) error {
+	if files.IsInput(file) {
+		return nil
+	}
+	return files.WriteInto(filepath.Dir(file), filepath.Base(file), files.Verified, plan)
 }
 
 // storeReport writes the report of a plan as NAME.html, or under a numbered name if another run has taken that since the
@@ -80,7 +88,7 @@ func storeReport(dir, name string, plan, report []byte) (string, error) {
 			return numbered(name, n), err
 		}
 		if stampIn(filepath.Join(dir, file)) == stamp {
-			return numbered(name, n), files.WriteInto(dir, file, report)
+			return numbered(name, n), files.WriteInto(dir, file, files.Verified, report)
 		}
 	}
 }

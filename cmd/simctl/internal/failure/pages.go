@@ -18,6 +18,12 @@ import (
 	"distsim/sim/run/reduce"
 )
 
+// PageKind is that of all HTML reports and their indexes.
+var PageKind = files.Kind{Name: page.Kind, Is: page.Is}
+
+// Index is the file that lists the reports of a folder.
+const Index = "index.html"
+
 // Page is a recorded run with what its page says about it.
 func Page(s *subject.Subject, run *scenarios.Run) page.Run {
 	r := run.Report
@@ -62,7 +68,7 @@ func (r *Report) writePages() error {
 	small := r.Page(s.Title)
 	small.Shows, small.Replay, small.Debug, small.Whole = s.Scenario.Shows, r.Replay, r.Debug, name+".html"
 	small.Again = s.Scenario.Subject().Run
-	out, err := files.OpenIn(r.Asked.HTML, name+"-small.html")
+	out, err := files.OpenFree(r.Asked.HTML, name+"-small.html", PageKind)
 	if err != nil {
 		return err
 	}

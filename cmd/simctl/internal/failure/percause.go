@@ -139,5 +139,5 @@ func (f *Finds) writeIndex(rep *scenarios.HuntReport, entries []page.Entry) erro
 	if err := page.Index(&text, f.Subject.Title+": "+title, entries); err != nil {
 		return err
 	}
-	return files.WriteInto(f.HTML, "index.html", text.Bytes())
+	return files.WriteInto(f.HTML, Index, PageKind, text.Bytes())
 }

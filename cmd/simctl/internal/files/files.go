@@ -1,4 +1,5 @@
 // Package files reads and writes the files that a user names, with errors that say what to do.
+// No output replaces an input, a file of another kind or an edited plan: see [Kind].
 package files
 
 import (

@@ -26,6 +26,7 @@ type Out struct {
 	Stdout  bool        // it is the standard output
 	Through io.Writer   // what else it is
 
+	kind      Kind
 	makeDir   bool // its folder is missing, and is made when the file is written
 	exclusive bool // it must not replace a file that has appeared since it was opened
 }
@@ -33,14 +34,14 @@ type Out struct {
 // Open says what is wrong with a place before the work that would be lost. A
 // pipe is opened, and waits for its reader; a regular file is left alone.
 // Missing folders are made only when the file is written.
-func Open(path string) (*Out, error) {
+func Open(path string, kind Kind) (*Out, error) {
 	info, err := os.Stat(path)
 	dir, name := filepath.Split(path)
 	switch {
 	case errors.Is(err, fs.ErrNotExist) && name != "" && Missing(dir) > 0:
-		return &Out{Path: path, target: filepath.Clean(path), makeDir: true}, CheckDir(dir)
+		return &Out{Path: path, target: filepath.Clean(path), kind: kind, makeDir: true}, CheckDir(dir)
 	case errors.Is(err, fs.ErrNotExist):
-		return newOut(path, nil)
+		return newOut(path, nil, kind)
 	case err != nil:
 		return nil, Cannot("write", path, err)
 	case info.IsDir():
@@ -50,7 +51,7 @@ func Open(path string) (*Out, error) {
 	case isSame(info, os.Stderr):
 		return &Out{Path: path, Through: escape.NewWriter(os.Stderr)}, nil
 	case info.Mode().IsRegular():
-		return newOut(path, info)
+		return newOut(path, info, kind)
 	case info.Mode()&(fs.ModeDevice|fs.ModeCharDevice) == fs.ModeDevice:
 		return nil, fmt.Errorf("%s is a disk, and a plan would destroy what is on it; name a file", path)
 	}
@@ -68,7 +69,7 @@ func isSame(info fs.FileInfo, f *os.File) bool {
 
 // newOut is a regular file, which can be written if it is there and its folder
 // takes another.
-func newOut(path string, old fs.FileInfo) (*Out, error) {
+func newOut(path string, old fs.FileInfo, kind Kind) (*Out, error) {
 	target, err := behindLinks(path)
 	if err != nil {
 		return nil, Cannot("write", path, err)
@@ -78,7 +79,10 @@ func newOut(path string, old fs.FileInfo) (*Out, error) {
 			return nil, err
 		}
 	}
-	return &Out{Path: path, target: target, old: old}, checkWritable(filepath.Dir(target))
+	if err := kind.Check(path); err != nil {
+		return nil, err
+	}
+	return &Out{Path: path, target: target, old: old, kind: kind}, checkWritable(filepath.Dir(target))
 }
 
 // checkNotReadOnly refuses a file that its mode protects, also from a user who
@@ -186,6 +190,9 @@ func (o *Out) replace(write func(io.Writer) error) error {
 			return err
 		}
 	}
+	if err := o.kind.Check(o.Path); err != nil { // it may have changed during the work, or have been read since
+		return err
+	}
 	return os.Rename(f.Name(), o.target)
 }
 
@@ -259,18 +266,18 @@ func checkWritable(dir string) error {
 	return f.Close()
 }
 
-// SaveInto writes a plan into a folder that is made when it is needed.
-func SaveInto(dir, name string, plan faults.Plan) error {
-	o, err := OpenIn(dir, name)
+// SaveInto writes a plan into a folder that is made when it is needed, and returns its path. See OpenFree for its name.
+func SaveInto(dir, name string, plan faults.Plan) (string, error) {
+	o, err := OpenFree(dir, name, Plan)
 	if err != nil {
-		return err
+		return "", err
 	}
-	return o.SavePlan(plan)
+	return o.Path, o.SavePlan(plan)
 }
 
 // OpenIn is Open for a file of a folder that is made when it is needed. Nothing reads from a
 // pipe there.
-func OpenIn(dir, name string) (*Out, error) {
+func OpenIn(dir, name string, kind Kind) (*Out, error) {
 	path := filepath.Join(dir, name)
 	if err := os.MkdirAll(dir, 0o777); err != nil && !errors.Is(err, fs.ErrExist) {
 		return nil, Cannot("make", dir, err)
@@ -278,12 +285,12 @@ func OpenIn(dir, name string) (*Out, error) {
 	if info, err := os.Stat(path); err == nil && info.Mode()&fs.ModeNamedPipe != 0 {
 		return nil, fmt.Errorf("%s is a named pipe; delete it", path)
 	}
-	return Open(path)
+	return Open(path, kind)
 }
 
 // WriteInto replaces a file of a folder that is made when it is needed.
-func WriteInto(dir, name string, data []byte) error {
-	out, err := OpenIn(dir, name)
+func WriteInto(dir, name string, kind Kind, data []byte) error {
+	out, err := OpenIn(dir, name, kind)
 	if err != nil {
 		return err
 	}
@@ -292,7 +299,7 @@ func WriteInto(dir, name string, data []byte) error {
 
 // CreateIn is WriteInto, but fails with [fs.ErrExist] if the file has content, even if another process writes it meanwhile.
 func CreateIn(dir, name string, data []byte) error {
-	out, err := OpenIn(dir, name)
+	out, err := OpenIn(dir, name, Verified)
 	path := filepath.Join(dir, name)
 	if info, statErr := os.Stat(path); statErr == nil && info.Mode().IsRegular() && info.Size() > 0 { // even a read-only one
 		return Cannot("write", path, fs.ErrExist)

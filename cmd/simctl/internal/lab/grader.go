@@ -71,8 +71,9 @@ func (g *Grader) grade(ctx context.Context, e *Exercise, dir string) (Result, er
 	if r.Plan == "" {
 		return r, err
 	}
-	r.Plan = filepath.Join(dir, r.Plan)
-	if err := keepFailure(temp, dir); err != nil {
+	if renamed, err := keepFailure(temp, dir, r.Plan); err == nil {
+		r.Plan, r.Details = filepath.Join(dir, renamed.Replace(r.Plan)), renamed.Replace(r.Details)
+	} else {
 		r.Plan = ""
 		r.Reason += fmt.Sprintf("; cannot save the plan: %v", err)
 	}

@@ -107,30 +107,6 @@ func isFile(name string) bool {
 	return err == nil && info.Mode().IsRegular()
 }
 
-// keepFailure copies the plans and reports that the tests have written to the folder of the submission.
-// It follows no link out of that folder.
-func keepFailure(temp, dir string) error {
-	root, err := os.OpenRoot(dir)
-	if err != nil {
-		return err
-	}
-	defer root.Close()
-	written := os.DirFS(temp)
-	return fs.WalkDir(written, "testdata", func(name string, entry fs.DirEntry, err error) error {
-		if err != nil {
-			return err
-		}
-		if entry.IsDir() {
-			return root.MkdirAll(name, 0o777)
-		}
-		text, err := fs.ReadFile(written, name)
-		if err != nil {
-			return err
-		}
-		return root.WriteFile(name, text, 0o666)
-	})
-}
-
 // changedTests lists the exercise's tests that a submission has in another version.
 func (e *Exercise) changedTests(dir string) (changed []string) {
 	unix := func(text []byte) []byte { return bytes.ReplaceAll(text, []byte("\r\n"), []byte("\n")) }

@@ -12,7 +12,7 @@ import (
 func openWithDefaults(t *testing.T, name string) *Package {
 	t.Helper()
 	sweep.Only(t)
-	p := must(Find(t.Context(), "", []string{"./testdata/" + name}, Options{}))(t)[0]
+	p := must(Find(t.Context(), "", []string{"./testdata/" + name}, Options{RealMachine: true}))(t)[0]
 	return must(p.Package, p.build(t.Context()))(t)
 }
 

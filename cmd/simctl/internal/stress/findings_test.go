@@ -19,7 +19,7 @@ import (
 func openWith(t *testing.T, name string, opt Options) *Package {
 	t.Helper()
 	sweep.Only(t)
-	opt.Timeout = time.Minute
+	opt.Timeout, opt.RealMachine = time.Minute, true
 	p := must(Find(t.Context(), "", []string{"./testdata/" + name}, opt))(t)[0]
 	return must(p.Package, p.build(t.Context()))(t)
 }

@@ -130,6 +130,8 @@ func (p *Package) missOf(o *Outcome) (m miss, certain bool) {
 
 const notRunNatively = "go test was not run, as it could reach a real service"
 
+const notAsked = "go test was not run; --real-machine compares with it, and lets the test change real files"
+
 const serverDiffers = "the server of --with differs from yours, as in its locale, its settings, or in accepting any password if the URL has none"
 
 // diagnoseAlone is diagnose for a test that go test cannot judge, for the reason notChecked. The result depends on what

@@ -26,7 +26,7 @@ func copyWorkspace(t *testing.T) string {
 
 func openStore(t *testing.T, dir string) *Package {
 	t.Helper()
-	p := must(Find(t.Context(), dir, []string{"./store"}, Options{Timeout: time.Minute}))(t)[0]
+	p := must(Find(t.Context(), dir, []string{"./store"}, Options{Timeout: time.Minute, RealMachine: true}))(t)[0]
 	return must(p.Package, p.build(t.Context()))(t)
 }
 

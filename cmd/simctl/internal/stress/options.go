@@ -25,6 +25,7 @@ type Options struct {
 	Unpaced               bool     // the clerks and RPCs of a lab run as fast as they can
 	RPC                   string   // the functions that send its RPCs; "": those of labrpc or net/rpc
 	State                 []string // NAME=FIELD, of the Raft of a lab
+	RealMachine           bool     // a test that fails on every seed may be run with go test
 	NamesSites            bool     // see Stalls.NamesByText
 }
 

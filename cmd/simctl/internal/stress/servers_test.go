@@ -25,6 +25,7 @@ var builtServices = sync.OnceValues(func() (*Package, error) {
 // services returns that package with other options.
 func services(t testing.TB, opt Options, with []string, schema ...string) *Package {
 	t.Helper()
+	opt.RealMachine = true
 	built, err := builtServices()
 	if err == nil {
 		opt.Servers, err = PrepareServers(ServerFlags{With: with, Schema: schema})

@@ -24,7 +24,7 @@ var features = sync.OnceValues(func() (*Package, error) {
 })
 
 func open(ctx context.Context, name string) (*Package, error) {
-	all, err := Find(ctx, "", []string{name}, Options{Tier: TierGuest, Timeout: time.Minute})
+	all, err := Find(ctx, "", []string{name}, Options{Tier: TierGuest, Timeout: time.Minute, RealMachine: true})
 	if err != nil {
 		return nil, err
 	}

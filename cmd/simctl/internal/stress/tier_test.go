@@ -22,7 +22,7 @@ const processesModule = "testdata/processes"
 func selectIn(t *testing.T, module, name, pattern string, opt Options) *Selection {
 	t.Helper()
 	sweep.Only(t)
-	opt.Timeout = 10 * time.Second
+	opt.Timeout, opt.RealMachine = 10*time.Second, true
 	all := must(Find(t.Context(), module, []string{name}, opt))(t)
 	err := Build(t.Context(), all, must(ParseFilter(pattern))(t), 1, func(uint64) {})
 	if err != nil || all[0].Err != nil {

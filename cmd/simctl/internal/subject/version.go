@@ -154,7 +154,7 @@ func (v *Version) exported(ctx context.Context, plan faults.Plan, patience time.
 		return nil, err
 	}
 	defer child.Remove(dir)
-	if err := files.SaveInto(dir, "small.yaml", plan); err != nil {
+	if _, err := files.SaveInto(dir, "small.yaml", plan); err != nil {
 		return nil, err
 	}
 	limited, cancel := context.WithTimeout(ctx, patience)
