@@ -39,7 +39,7 @@ var fileOutputs = map[string]output{
 	"check --html":             {args: "check h.jsonl"},
 	"hunt --junit":             {args: "hunt p.yaml --seeds 7-7"},
 	"test --junit":             {args: "test", costly: true},
-	"maelstrom --junit":        {args: "maelstrom test -w echo --bin none", costly: true},
+	"maelstrom test --junit":   {args: "maelstrom test -w echo --bin none", costly: true},
 	"stress --junit":           {args: "stress", costly: true},
 	"stress --html":            {args: "stress", costly: true},
 	"lesson --state":           {args: "lesson", costly: true},
@@ -47,19 +47,18 @@ var fileOutputs = map[string]output{
 }
 
 var folderOutputs = map[string]output{
-	"hunt --out":       {args: "hunt broken --seeds 7-7 --shrink"},
-	"hunt --html":      {args: "hunt broken --seeds 7-7 --shrink"},
-	"merge --html":     {args: "merge shard.json"},
-	"weaken --out":     {args: "weaken raft --seeds 1-1 --only smaller-quorum"},
-	"test --html":      {args: "test", costly: true},
-	"maelstrom --html": {args: "maelstrom test -w echo --bin none", costly: true},
+	"hunt --out":   {args: "hunt broken --seeds 7-7 --shrink"},
+	"hunt --html":  {args: "hunt broken --seeds 7-7 --shrink"},
+	"merge --html": {args: "merge shard.json"},
+	"weaken --out": {args: "weaken raft --seeds 1-3 --only erased-disk"},
+	"test --html":  {args: "test", costly: true},
 }
 
 // triedElsewhere are folders of plans that take a build to fill.
 var triedElsewhere = map[string]string{
-	"test --out":      "it is the flag of hunt",
-	"maelstrom --out": "it is the flag of hunt",
-	"zoo --out":       "TestKeepSparesAnEditedPlan in package zoo",
+	"test --out":           "it is the flag of hunt",
+	"maelstrom test --out": "it is the flag of hunt",
+	"zoo --out":            "TestKeepSparesAnEditedPlan in package zoo",
 }
 
 // inputFlags only read, in every command that has them.
