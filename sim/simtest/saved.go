@@ -205,9 +205,6 @@ func holds(file string, plan faults.Plan) bool {
 	if err != nil {
 		return false
 	}
-	if whole, err := planfile.Encode(plan); err == nil && bytes.Equal(data, whole) { // a plan without a hash has no fingerprint
-		return true
-	}
 	old, err := planfile.Decode(file, data)
 	if err != nil || !planfile.Unedited(data) {
 		return false
