@@ -155,7 +155,7 @@ func TestAPlanIsNotSavedThroughALink(t *testing.T) {
 	if err := os.Symlink(other, filepath.Join(dir, "testdata")); err != nil {
 		t.Skip("this system has no symbolic links:", err)
 	}
-	err := keepFailure(temp, dir)
+	_, err := keepFailure(temp, dir, "testdata/seed-1.yaml")
 	if written, _ := os.ReadDir(other); err == nil || len(written) > 0 {
 		t.Errorf("got %v and the files %v, want an error and none", err, written)
 	}

@@ -38,7 +38,7 @@ func TestWhatCannotBeBuilt(t *testing.T) {
 		{"mistake", ".", map[string]string{"a.go": "package main\nfunc main() { f() }\n"}, "a.go:2:15: undefined: f", false},
 		{"library", ".", map[string]string{"a.go": "package kv\n"}, "is package kv, not a program", false},
 		{"no folder", "./cmd/none", map[string]string{}, "cmd/none", false},
-		{"cgo", ".", map[string]string{"a.go": "package main\nfunc main() { one() }\n", "c.go": cgo}, "needs cgo (in example.com/m)", true},
+		{"cgo", ".", map[string]string{"a.go": "package main\nfunc main() { one() }\n", "c.go": cgo}, "needs cgo (in example.com/m)", false},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			_, err := Build(Target{Dir: module(t, c.files), Package: c.pkg})

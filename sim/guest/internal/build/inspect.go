@@ -60,11 +60,11 @@ func (j *job) needsCgo() error {
 	if len(packages) == 0 {
 		return nil
 	}
-	// A mistake in the Go code of a program whose cgo is optional must not skip the test.
+	// A mistake in the Go code of a program whose cgo is optional has a better message.
 	if _, err := j.tools.run(j.Dir, j.withCgo(), "vet", "-assign", j.Package); err != nil && !strings.Contains(err.Error(), "C compiler") {
 		return nil
 	}
-	return unsupported(fmt.Sprintf("%s needs cgo (in %s), which a Go guest cannot use; replace that with a package in pure Go, for example behind "+
+	return fmt.Errorf("%s needs cgo (in %s), which a Go guest cannot use; replace that with a package in pure Go, for example behind "+
 		"the build constraint !cgo, or run go build and give the executable to guest.Native",
-		j.Package, strings.Join(packages, ", ")))
+		j.Package, strings.Join(packages, ", "))
 }
