@@ -1,13 +1,13 @@
 package simtest
 
 import (
-	"errors"
 	"fmt"
 	"os"
 	"testing"
 	"time"
 
 	"distsim/internal/failure/analysis"
+	"distsim/internal/guests"
 	"distsim/internal/planning/reruns"
 	"distsim/sim/run"
 )
@@ -54,7 +54,7 @@ func announce(t testing.TB, p analysis.Pace, shrink, later uint64, faults int, s
 // skipUnsupported skips a run whose world cannot be built here, such as one with guests on macOS.
 func (r *runner) skipUnsupported(t testing.TB, err error) {
 	t.Helper()
-	if errors.Is(err, errors.ErrUnsupported) {
+	if guests.SkipsTest(err) {
 		r.unsupported.Store(&err)
 		t.Skip(err)
 	}

@@ -10,6 +10,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"distsim/internal/guests"
 )
 
 // module writes a module, and skips the test where guests cannot be built.
@@ -42,7 +44,7 @@ func TestWhatCannotBeBuilt(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			_, err := Build(Target{Dir: module(t, c.files), Package: c.pkg})
-			if err == nil || !strings.Contains(err.Error(), c.want) || errors.Is(err, errors.ErrUnsupported) != c.skips {
+			if err == nil || !strings.Contains(err.Error(), c.want) || guests.SkipsTest(err) != c.skips {
 				t.Errorf("error %v; want %q, unsupported %t", err, c.want, c.skips)
 			}
 		})

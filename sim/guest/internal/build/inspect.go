@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"distsim/internal/guests"
 	"distsim/internal/testcache"
 )
 
@@ -64,7 +65,7 @@ func (j *job) needsCgo() error {
 	if _, err := j.tools.run(j.Dir, j.withCgo(), "vet", "-assign", j.Package); err != nil && !strings.Contains(err.Error(), "C compiler") {
 		return nil
 	}
-	return fmt.Errorf("%s needs cgo (in %s), which a Go guest cannot use; replace that with a package in pure Go, for example behind "+
+	return guests.NeedsCgo(fmt.Sprintf("%s needs cgo (in %s), which a Go guest cannot use; replace that with a package in pure Go, for example behind "+
 		"the build constraint !cgo, or run go build and give the executable to guest.Native",
-		j.Package, strings.Join(packages, ", "))
+		j.Package, strings.Join(packages, ", ")))
 }
