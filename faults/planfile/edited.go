@@ -8,14 +8,16 @@ import (
 )
 
 // Unedited reports whether a file is a plan that can be replaced without losing a person's work: it has the
-// fingerprint of its content, and no line that is only a comment.
+// fingerprint of its content, and comments only where plans are written with some.
 func Unedited(data []byte) bool {
 	root, err := parse("", data)
 	if err != nil || root == nil {
 		return false
 	}
 	for line := range strings.Lines(string(data)) {
-		if strings.HasPrefix(strings.TrimSpace(line), "#") {
+		key, _, _ := strings.Cut(line, ":")
+		unquoted := !strings.ContainsAny(line, `"'`) || strings.Index(line, " #") > strings.LastIndexAny(line, `"'`)
+		if strings.HasPrefix(strings.TrimSpace(line), "#") || line[0] != ' ' && key != "workload" && unquoted && strings.Contains(line, " #") {
 			return false
 		}
 	}

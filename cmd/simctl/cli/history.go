@@ -26,7 +26,7 @@ func saveHistory(out *files.Out, s *subject.Subject, run *scenarios.Run) error {
 	if err := recorded.Write(&text, checkedHistory(run)); err != nil {
 		return files.Cannot("write", out.Path, err)
 	}
-	return out.Write(text.Bytes())
+	return out.Write(bytes.Replace(text.Bytes(), []byte("}\n"), []byte(historyMark+"\n"), 1))
 }
 
 // checkedHistory is the history as the checkers of the run saw it.

@@ -95,7 +95,7 @@ func precious(t *testing.T) map[string]string {
 		"commented.yaml": "# found on Monday\n" + plan,
 		"by-hand.yaml":   calmPlan,
 		"shard.json":     in.run("hunt", "calm", "--seeds", "1-2", "--shard", "1/1", "--json").stdout,
-		"h.jsonl":        `{"process":1,"type":"invoke","f":"read","value":null,"time":1}` + "\n" + `{"process":1,"type":"ok","f":"read","value":3,"time":2}` + "\n",
+		"h.jsonl":        `{"process":1,"type":"invoke","f":"read","value":null}` + "\n" + `{"process":1,"type":"ok","f":"read","value":3}` + "\n",
 		"main.go":        "package main\n",
 		"mine.html":      "<!doctype html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">\n<title>Mine</title>",
 		"pom.xml":        "<?xml version=\"1.0\"?>\n<project/>\n",

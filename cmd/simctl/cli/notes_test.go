@@ -3,7 +3,7 @@ package cli
 import (
 	"testing"
 
-	"distsim/faults"
+	"distsim/cmd/simctl/internal/subject"
 	"distsim/internal/testlevel"
 	"distsim/scenarios"
 )
@@ -12,7 +12,12 @@ import (
 func TestEveryBrokenScenarioLeadsToItsFailure(t *testing.T) {
 	testlevel.Costly(t)
 	fails := func(s *scenarios.Scenario, seed uint64) bool {
-		r, err := s.Run(faults.Plan{Version: faults.Version, Seed: seed}, scenarios.Options{})
+		env := subject.Env{Known: scenarios.All()}
+		p, err := env.Open(t.Context(), subject.Ref{Name: s.Name, Seed: seed, Drawn: true})
+		if err != nil {
+			t.Fatal(err)
+		}
+		r, err := p.Run(scenarios.Options{})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -3,10 +3,12 @@ package cli_test
 import (
 	"encoding/json"
 	"fmt"
+	"path/filepath"
 	"strings"
 	"testing"
 
 	"distsim/checker"
+	"distsim/faults/planfile"
 	"distsim/internal/testlevel"
 	"distsim/scenarios"
 	"distsim/sim"
@@ -73,6 +75,16 @@ func TestEveryCommandGivesASeedTheRunOfAHunt(t *testing.T) {
 		if got := traceHash(t, strings.Fields(line)...); got != want.TraceHash {
 			t.Errorf("%s: got the hash %s, want %s", line, got, want.TraceHash)
 		}
+	}
+	in := &invocation{t: t, dir: t.TempDir(), real: true}
+	firstFault := func(flags ...string) string {
+		in.run(append([]string{"run", "raft-joint-naive", "--seed", "9", "--out", "p.yaml"}, flags...)...)
+		plan, err := planfile.Read(filepath.Join(in.dir, "p.yaml"))
+		in.do(err)
+		return plan.Faults[0].String()
+	}
+	if got, want := firstFault("--list-operations"), firstFault(); got != want {
+		t.Errorf("with --list-operations the first fault is %s, want %s", got, want)
 	}
 	if r := simctl(t, "export", "raft-joint-naive", "--seed", "9", "--format", "jsonl"); !strings.Contains(r.stdout, drawn.TraceHash) {
 		t.Errorf("the export lacks the hash %s\n%s", drawn.TraceHash, r.stderr)

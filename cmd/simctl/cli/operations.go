@@ -13,6 +13,13 @@ func listOperations(s *scenarios.Scenario, file *subject.Plan) (drawn string, er
 	if s.Operations != nil && len(s.Operations) == 0 {
 		return "", fmt.Errorf("--list-operations: the clients of %s cannot take a list of operations", s.Name)
 	}
+	if file.Drawn() { // it has other faults than the plan alone gives
+		seeded, err := file.Run(scenarios.Options{})
+		if err != nil {
+			return "", err
+		}
+		file.Plan = seeded.Plan
+	}
 	plan, run, err := s.ListOperations(file.Plan)
 	switch {
 	case run == nil:

@@ -19,10 +19,10 @@ func kindStarting(name, start string) files.Kind {
 	return files.Kind{Name: name, Is: func(data []byte) bool { return pattern.Match(data) }}
 }
 
-var ownInvocation = lazyregexp.New(`^\{"process":\d+,"type":"invoke","f":"`)
+// historyMark ends the first line of --history. A recording of a real system can have the same layout otherwise.
+const historyMark = `,"writer":"simctl"}`
 
-// isOwnHistory tells the output of --history from a recording of a real system, which has times or another layout.
 func isOwnHistory(start []byte) bool {
 	line, _, _ := bytes.Cut(start, []byte("\n"))
-	return ownInvocation.Match(line) && !bytes.Contains(line, []byte(`,"time":`)) && !bytes.Contains(line, []byte(`,"index":`))
+	return bytes.HasSuffix(line, []byte(historyMark))
 }

@@ -99,7 +99,7 @@ var exampleSeeds = map[string]uint64{
 	"kv-causal-broken":    3,
 	"es-projection-naive": 4,
 	"es-snapshot-naive":   3,
-	"es-upgrade-naive":    2,
+	"es-upgrade-naive":    3,
 	"es-saga-naive":       4,
 	"3pc-partition":       5,
 	"redlock-clock":       2,

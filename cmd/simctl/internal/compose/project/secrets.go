@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"maps"
 	"net/url"
+	"path"
 	"slices"
 	"strings"
 
@@ -23,9 +24,10 @@ var (
 	// plain matches a number, a boolean, or mere punctuation.
 	plain = lazyregexp.New(`^([-+]?\d+(\.\d+)?|(?i:true|false|yes|no|on|off)|[[:punct:]\s]{0,5})$`)
 
-	// These find the parts of a value that a program may print alone: the credential of an address, and the values
+	// These find the parts of a value that a program may print alone: the credential and the path of an address, and the values
 	// in a connection string, a header, a command line, JSON, YAML or a file of variables.
 	userPart    = lazyregexp.New(`://(?:[^/:@\s]*:)?([^/\s]+)@|:([^\s/]+)@\w+\(`)
+	pathPart    = lazyregexp.New(`://[^/\s]+/([^\s?#]+)`)
 	settingPart = lazyregexp.New(`[=:][ \t]*(?:"([^"\n]*)"|'([^'\n]*)'|([^\s;&,"'/{][^\s;&,"'}]*))|[ \t]([^\s=:"']+)`)
 )
 
@@ -104,6 +106,13 @@ func (m *masker) addWithParts(v variable) {
 	for _, match := range slices.Concat(userPart.FindAllStringSubmatch(v.value, mostSecretLines), settingPart.FindAllStringSubmatch(v.value, mostSecretLines)) {
 		if part := strings.Join(match[1:], ""); len(part) >= shortest {
 			m.add(v.name, part)
+		}
+	}
+	for _, match := range pathPart.FindAllStringSubmatch(v.value, mostSecretLines) { // as of a webhook
+		for _, part := range []string{match[1], path.Base(match[1])} {
+			if len(part) >= shortestUnused {
+				m.add(v.name, part)
+			}
 		}
 	}
 }

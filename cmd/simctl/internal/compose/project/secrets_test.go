@@ -12,6 +12,7 @@ func TestWhatIsMasked(t *testing.T) {
 		{"V", "db://app:hunter2@db", "hunter2", "<V>"},
 		{"V", "Host=db;Any=hunter2", "db hunter2", "db <V>"},
 		{"V", `{"any": "hunter2"}`, "hunter2", "<V>"},
+		{"V", "https://hooks/services/hunter2go", "POST /services/hunter2go, hunter2go", "POST /<V>, <V>"},
 		{"V", "Bearer hunter2", "hunter2", "<V>"},
 		{"V", "12345678901", "12345678901", "<V>"},
 		{"V", "omman", "omman", "<V>"},

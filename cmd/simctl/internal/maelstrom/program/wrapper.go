@@ -99,10 +99,33 @@ func unwrap(s Spec, text string, args []string) (Spec, []string, error) {
 		}
 		return s, nil, err
 	}
-	return started(parts[0], parts[2:2+n], parts[2+n:len(parts)-1], func(entry string) bool {
+	words, given := parts[2:2+n], args
+	inner, args, err := started(parts[0], words, parts[2+n:len(parts)-1], func(entry string) bool {
 		return slices.Contains(s.Env, entry) || assigns(text, entry)
 	})
+	if name := passedOn(slices.Concat(inner.Env, words), os.Environ(), strings.Join(slices.Concat([]string{text}, s.Env, given), "\n")); err == nil && name != "" {
+		err = fmt.Errorf("the script passes on the value of $%s, which plans and reports would show; if it is no secret, add --env %[1]s", name)
+	}
+	return inner, args, err
 }
+
+// passedOn names a variable of an environment whose value is in one of some texts, and not in the user's own words.
+// Paths and short values occur by chance.
+func passedOn(texts, env []string, own string) string {
+	const shortest = 8
+	for _, entry := range env {
+		name, value, _ := strings.Cut(entry, "=")
+		if len(value) < shortest || value[0] == '/' || ambient.MatchString(name) || strings.Contains(own, value) {
+			continue
+		}
+		if slices.ContainsFunc(texts, func(text string) bool { return strings.Contains(text, value) && !isPath.MatchString(text) }) {
+			return name
+		}
+	}
+	return ""
+}
+
+var isPath = lazyregexp.New(`^(\w+=)?/`)
 
 // assigns reports whether a script spells an entry out, outside a comment. Its value is then no secret of the environment.
 func assigns(script, entry string) bool {

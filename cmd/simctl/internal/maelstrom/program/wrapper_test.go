@@ -16,3 +16,17 @@ func TestACommentAssignsNoVariable(t *testing.T) {
 		}
 	}
 }
+
+func TestAWrapperPassesOnNoValueOfTheEnvironment(t *testing.T) {
+	env := []string{"VAULT=hunter2-go", "HOME=/home/someone", "MODE=dev"}
+	for _, c := range []struct{ text, own, want string }{
+		{"DB_PASSWORD=hunter2-go", "", "VAULT"},
+		{"--token=hunter2-go", "", "VAULT"},
+		{"DB_PASSWORD=hunter2-go", "VAULT=hunter2-go", ""},
+		{"LIB=/home/someone/dev", "", ""},
+	} {
+		if got := passedOn([]string{c.text}, env, c.own); got != c.want {
+			t.Errorf("%s, after the user's %q: got %q, want %q", c.text, c.own, got, c.want)
+		}
+	}
+}
