@@ -39,7 +39,7 @@ func (c colors) has(bug string) bool { return strings.Contains(c.bugs, bug) }
 
 func (c colors) config() simtest.Config {
 	cfg := simtest.Standard()
-	cfg.Seeds = 50 // with fewer, none is repeated
+	cfg.Seeds = 50                                                // with fewer, none is repeated
 	cfg.AllowNoSuccess, cfg.Accept = true, []string{"no-checker"} // its bugs are panics
 	cfg.Faults.Kinds = []faults.Kind{"partition", "loss"}
 	if c.has("no-rounds") {
