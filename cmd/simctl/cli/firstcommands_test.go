@@ -123,13 +123,6 @@ func TestVersionFlag(t *testing.T) {
 	}
 }
 
-// commandAfter is the arguments of the simctl command that follows a label in some output, if any.
-func commandAfter(label, output string) []string {
-	_, rest, _ := strings.Cut(output, label+": simctl ")
-	line, _, _ := strings.Cut(rest, "\n")
-	return strings.Fields(line)
-}
-
 func TestWeakenSaysHowToReplay(t *testing.T) {
 	if r := simctl(t, "weaken", "raft", "--only", "smaller-quorum", "--seeds", "1-4"); !strings.Contains(r.stdout, "save its plan with --out DIR") {
 		t.Errorf("want --out in\n%s%s", r.stdout, r.stderr)
