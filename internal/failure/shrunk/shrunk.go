@@ -7,11 +7,11 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"regexp"
 	"strings"
 
 	"distsim/faults"
 	"distsim/faults/shrink"
+	"distsim/internal/lazyregexp"
 	"distsim/internal/semantics"
 	"distsim/internal/text/numbered"
 	"distsim/sim"
@@ -50,7 +50,7 @@ func (all Changes) String() string {
 }
 
 // Name matches the file of a shrunk plan that a hunt or a test saved, after the name of the original's.
-var Name = regexp.MustCompile(`^(.*)-small(-[0-9a-f]{8})?(\.\d+)?\.yaml$`)
+var Name = lazyregexp.New(`^(.*)-small(-[0-9a-f]{8})?(\.\d+)?\.yaml$`)
 
 // Next is an unused name for the result of shrinking the plan in a file.
 func Next(file string) string {
