@@ -142,7 +142,7 @@ func TestMergedShardsNameTheReplayOfTheirHunt(t *testing.T) {
 }
 
 func TestBlackBoxHuntSaysHowToReplay(t *testing.T) {
-	if r := simctl(t, "hunt", "stale-read", "--black-box", "--seed", "1"); !strings.Contains(r.stdout, "--declared N") {
+	if r := simctl(t, "hunt", "stale-read", "--black-box", "--seeds", "1-10"); !strings.Contains(r.stdout, "--declared N") {
 		t.Errorf("want --declared in\n%s", r.stdout)
 	}
 }

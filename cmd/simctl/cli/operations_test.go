@@ -9,7 +9,7 @@ import (
 // The list of a drawn run is a plan to edit, and what it expects is true of it.
 func TestListedOperationsOfADrawnRun(t *testing.T) {
 	in := &invocation{t: t, dir: t.TempDir(), real: true}
-	if r := in.run("run", "raft", "--seed", "3", "--set", "ops=12", "--out", "r.yaml", "--list-operations"); r.code != 0 {
+	if r := in.run("run", "raft", "--seed", "3", "--shape", "default", "--set", "ops=12", "--out", "r.yaml", "--list-operations"); r.code != 0 {
 		t.Fatalf("run: exit %d\n%s%s", r.code, r.stdout, r.stderr)
 	}
 	plan := in.read("r.yaml")
