@@ -6,10 +6,10 @@ import (
 	"github.com/anishathalye/porcupine"
 
 	"distsim/checker"
-	"distsim/checker/internal/histories"
 	"distsim/checker/spec"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
+	"distsim/testdata/generators/histories"
 )
 
 // Each search on states that are structs. Run with -cpu 1.

@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"distsim/checker"
-	. "distsim/checker/internal/histories"
 	"distsim/sim/history"
+	. "distsim/testdata/generators/histories"
 )
 
 // One process does one thing after the other, also where its clock is coarse. Everything else

@@ -7,7 +7,7 @@ import (
 
 	"github.com/anishathalye/porcupine"
 
-	"distsim/internal/checking/visualize"
+	"distsim/internal/check/visualize"
 	"distsim/sim/history"
 )
 

@@ -7,10 +7,10 @@ import (
 	"testing"
 
 	"distsim/checker"
-	"distsim/checker/internal/histories"
 	"distsim/checker/spec"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 	"distsim/sim/history"
+	"distsim/testdata/generators/histories"
 )
 
 // A search that goes back at every turn finds the same.

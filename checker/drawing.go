@@ -3,7 +3,7 @@ package checker
 import (
 	"fmt"
 
-	"distsim/internal/checking/visualize"
+	"distsim/internal/check/visualize"
 	"distsim/sim/history"
 )
 

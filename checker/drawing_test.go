@@ -9,7 +9,7 @@ import (
 
 	"distsim/checker"
 	"distsim/checker/spec"
-	"distsim/internal/checking/visualize"
+	"distsim/internal/check/visualize"
 	"distsim/sim/history/ops"
 )
 

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"distsim/checker/internal/gallop"
-	"distsim/internal/checking/falsified"
+	"distsim/internal/check/falsified"
 	"distsim/sim/history"
 )
 

@@ -8,13 +8,13 @@ import (
 	"testing"
 
 	"distsim/checker"
-	"distsim/checker/internal/histories"
 	"distsim/checker/spec"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/bench"
+	"distsim/internal/dev/sweep"
+	"distsim/internal/dev/testlevel"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
-	"distsim/sim/simtest/bench"
-	"distsim/sim/simtest/sweep"
+	"distsim/testdata/generators/histories"
 )
 
 // register is a linearizable history of one key with four values, by invocation. timeouts is in percent.

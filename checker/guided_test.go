@@ -10,11 +10,11 @@ import (
 	"github.com/anishathalye/porcupine"
 
 	"distsim/checker"
-	"distsim/checker/internal/histories"
 	"distsim/checker/spec"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
+	"distsim/testdata/generators/histories"
 )
 
 // storeStep is the usual model of one key, without a case for unknown outcomes.

@@ -9,11 +9,11 @@ import (
 	"testing"
 
 	"distsim/checker"
-	. "distsim/checker/internal/histories"
 	"distsim/checker/spec"
-	"distsim/internal/checking/falsified"
+	"distsim/internal/check/falsified"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
+	. "distsim/testdata/generators/histories"
 )
 
 func judge(t testing.TB, h []history.Op, budget checker.Budget) []checker.Result {

@@ -9,8 +9,8 @@ import (
 
 	"github.com/anishathalye/porcupine"
 
-	"distsim/internal/checking/misuse"
-	"distsim/internal/checking/visualize"
+	"distsim/internal/check/misuse"
+	"distsim/internal/check/visualize"
 	"distsim/sim/history"
 )
 

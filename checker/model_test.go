@@ -13,10 +13,10 @@ import (
 	"github.com/anishathalye/porcupine"
 
 	"distsim/checker"
-	"distsim/checker/internal/histories"
-	"distsim/internal/checking/misuse"
-	"distsim/internal/checking/visualize"
+	"distsim/internal/check/misuse"
+	"distsim/internal/check/visualize"
 	"distsim/sim/history"
+	"distsim/testdata/generators/histories"
 )
 
 // cell sets a key to a positive value, or reads it.

@@ -9,7 +9,7 @@ import (
 	"runtime"
 	"strings"
 
-	"distsim/internal/checking/misuse"
+	"distsim/internal/check/misuse"
 	"distsim/internal/self"
 	"distsim/sim/history"
 )

@@ -5,7 +5,7 @@ import (
 	"reflect"
 	"strings"
 
-	"distsim/internal/checking/visualize"
+	"distsim/internal/check/visualize"
 	"distsim/sim/history"
 )
 

@@ -10,7 +10,7 @@ import (
 
 	"distsim/checker"
 	"distsim/checker/spec"
-	"distsim/internal/checking/misuse"
+	"distsim/internal/check/misuse"
 	"distsim/sim/history"
 )
 

@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"distsim/checker"
-	. "distsim/checker/internal/histories"
 	"distsim/sim/history"
+	. "distsim/testdata/generators/histories"
 )
 
 // add is an operation on a counter: it adds so much, and answers the sum.

@@ -5,10 +5,10 @@ import (
 	"testing"
 
 	"distsim/checker"
-	. "distsim/checker/internal/histories"
 	"distsim/checker/spec"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
+	. "distsim/testdata/generators/histories"
 )
 
 func TestImpossibleRecordingsAreErrors(t *testing.T) {

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"distsim/internal/guests"
-	"distsim/internal/planning/faultkind"
-	"distsim/internal/planning/sites"
+	"distsim/internal/plan/faultkind"
+	"distsim/internal/plan/sites"
 	"distsim/sim"
 )
 

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"distsim/internal/evidence"
-	"distsim/internal/planning/down"
+	"distsim/internal/plan/down"
 	"distsim/sim"
 )
 

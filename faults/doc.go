@@ -31,7 +31,7 @@
 // In [Generate], the seed chooses the timed planner, the scenes planner or the patterns planner (planner_style.go). If
 // the model allows no pattern, the other two planners get those seeds. If it allows no scene, the timed planner does.
 // Under simtest.Standard, a test with several servers that are handlers takes the planner of each seed from the table
-// in internal/planning/schedule (planner_rows.go). That table also has overlapping patterns (planner_mixed.go), and
+// in internal/plan/schedule (planner_rows.go). That table also has overlapping patterns (planner_mixed.go), and
 // scenes in which one server lags behind (planner_lagging.go).
 //
 // The timed planner, [Draw], chooses faults before the run, at random times. In some runs it adds faults that aim at a
@@ -65,7 +65,7 @@
 // the fault matrix, which tries single faults at each request and server (planner_cells.go).
 //
 // Guests are existing programs that run as nodes. A test of guests that use TCP can afford only a few seeds, so the
-// table in internal/planning/schedule gives each seed a theme, which is a mix of faults (planner_themes.go). If a test
+// table in internal/plan/schedule gives each seed a theme, which is a mix of faults (planner_themes.go). If a test
 // adds kinds of faults that no theme has, the seeds take turns to inject them (planner_added.go). In a world with
 // guests, all planners also generate a [Stall] at times (planner_stall_draw.go), and the number of restarts is limited
 // (planner_boots.go).

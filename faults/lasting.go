@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"distsim/internal/planning/faultkind"
+	"distsim/internal/plan/faultkind"
 	"distsim/sim"
 )
 

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"distsim/internal/kernel"
-	"distsim/internal/planning/faultkind"
+	"distsim/internal/plan/faultkind"
 	"distsim/sim"
 )
 

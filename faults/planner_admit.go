@@ -3,8 +3,8 @@ package faults
 import (
 	"slices"
 
-	"distsim/internal/planning/down"
-	"distsim/internal/planning/faultkind"
+	"distsim/internal/plan/down"
+	"distsim/internal/plan/faultkind"
 	"distsim/sim"
 	"distsim/sim/history"
 )

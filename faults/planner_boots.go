@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"distsim/internal/kernel/startup"
-	"distsim/internal/planning/faultkind"
+	"distsim/internal/plan/faultkind"
 	"distsim/sim"
 )
 

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"distsim/internal/planning/matrix"
+	"distsim/internal/plan/matrix"
 	"distsim/sim"
 )
 

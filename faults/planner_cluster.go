@@ -5,11 +5,11 @@ import (
 	"strings"
 
 	"distsim/internal/guests"
-	"distsim/internal/planning/leading"
+	"distsim/internal/kernel/role"
+	"distsim/internal/plan/leading"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
-	"distsim/sim/role"
 )
 
 // A cluster watches guests for a script: which server leads, and which answers the clients. It takes roles from views.

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
-	"distsim/internal/planning/faultkind"
-	"distsim/internal/planning/recovery"
-	"distsim/internal/planning/schedule"
+	"distsim/internal/plan/faultkind"
+	"distsim/internal/plan/recovery"
+	"distsim/internal/plan/schedule"
 	"distsim/sim"
 )
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"distsim/internal/planning/schedule"
+	"distsim/internal/plan/schedule"
 	"distsim/sim"
 )
 

@@ -1,7 +1,7 @@
 package faults
 
 import (
-	"distsim/internal/planning/schedule"
+	"distsim/internal/plan/schedule"
 	"distsim/sim"
 )
 

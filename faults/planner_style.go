@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"distsim/internal/planning/faultkind"
+	"distsim/internal/plan/faultkind"
 	"distsim/sim"
 )
 

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"distsim/internal/guests"
-	"distsim/internal/planning/schedule"
+	"distsim/internal/plan/schedule"
 	"distsim/sim"
 )
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"distsim/internal/guests"
-	"distsim/internal/planning/sites"
+	"distsim/internal/plan/sites"
 	"distsim/sim"
 )
 

@@ -3,8 +3,8 @@ package faults
 import (
 	"slices"
 
-	"distsim/internal/planning/faultkind"
-	"distsim/internal/planning/recovery"
+	"distsim/internal/plan/faultkind"
+	"distsim/internal/plan/recovery"
 	"distsim/sim"
 )
 

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/scenarios/internal/scenariotest"
+	"distsim/internal/dev/scenariotest"
 	"distsim/sim"
 )
 

@@ -1,6 +1,6 @@
 package scenarios
 
-import "distsim/scenarios/engine"
+import "distsim/internal/hunt/engine"
 
 // Batch is the result of a range of consecutive seeds in a hunt. See [engine.Batch].
 type Batch = engine.Batch
@@ -128,7 +128,7 @@ type Samples = engine.Samples
 // Scenario is a named, parameterised system. Name, Declare, Config and Build are required. For all
 // fields and methods, see [engine.Scenario]:
 //
-//	go doc distsim/scenarios/engine.Scenario
+//	go doc distsim/internal/hunt/engine.Scenario
 type Scenario = engine.Scenario
 
 // Setback is a defect of the code under test that no single run can report, such as a crash of the whole process. It

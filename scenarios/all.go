@@ -10,9 +10,9 @@
 // declares for each property whether it holds, always fails, or fails on some seeds. A run with another result is a
 // failure. [All] lists the built-in scenarios. A hunt runs many seeds of a scenario to find a failing one.
 //
-// Most types here are aliases of those in package [distsim/scenarios/engine], which documents their fields and methods:
+// Most types here are aliases of those in package [distsim/internal/hunt/engine], which documents their fields and methods:
 //
-//	go doc distsim/scenarios/engine.Scenario
+//	go doc distsim/internal/hunt/engine.Scenario
 //
 // Some checks need access to the nodes of a run. Add those with the methods of [Build]:
 //
@@ -21,7 +21,7 @@
 //   - ComesToRest states which work must end once the faults have healed.
 //   - Probes adds coverage probes.
 //
-// To run the system of a go test as a scenario, see package [distsim/sim/run/remote].
+// To run the system of a go test as a scenario, see package [distsim/internal/hunt/remote].
 //
 // The built-in scenarios are in one folder for each family under scenarios/internal.
 package scenarios

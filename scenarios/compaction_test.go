@@ -7,11 +7,11 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/dev/scenariotest"
+	"distsim/internal/dev/sweep"
 	"distsim/nodes/raft"
 	"distsim/nodes/raft/invariant"
-	"distsim/scenarios/internal/scenariotest"
 	"distsim/sim"
-	"distsim/sim/simtest/sweep"
 )
 
 // owners are scenarios of all systems that own a Raft group.

@@ -6,10 +6,10 @@ import (
 	"testing"
 
 	"distsim/faults"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/scenariotest"
+	"distsim/internal/dev/sweep"
+	"distsim/internal/dev/testlevel"
 	"distsim/scenarios/internal/kit"
-	"distsim/scenarios/internal/scenariotest"
-	"distsim/sim/simtest/sweep"
 )
 
 // control names what causes the failure of a broken scenario. Each cause that is set is necessary

@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/faults/near"
-	"distsim/internal/testlevel"
-	"distsim/scenarios/internal/scenariotest"
-	"distsim/sim/simtest/sweep"
+	"distsim/internal/dev/scenariotest"
+	"distsim/internal/dev/sweep"
+	"distsim/internal/dev/testlevel"
+	"distsim/internal/plan/near"
 )
 
 // editsEach is how many plans are made of one run.

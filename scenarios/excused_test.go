@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"distsim/scenarios/internal/scenariotest"
+	"distsim/internal/dev/scenariotest"
 )
 
 // A violation is required only of the scenario's own run, whether a seed or a saved plan gives that.

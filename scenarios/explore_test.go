@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/faults/planfile"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
+	"distsim/internal/plan/planfile"
 	"distsim/sim"
 	"distsim/sim/explore"
 )

@@ -16,8 +16,8 @@ import (
 	"testing"
 
 	"distsim/faults"
-	"distsim/internal/testlevel"
-	"distsim/scenarios/internal/scenariotest"
+	"distsim/internal/dev/scenariotest"
+	"distsim/internal/dev/testlevel"
 	"distsim/sim"
 )
 

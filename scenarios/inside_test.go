@@ -3,9 +3,9 @@ package scenarios
 import (
 	"testing"
 
+	"distsim/internal/dev/sweep"
+	"distsim/internal/run"
 	"distsim/sim"
-	"distsim/sim/run"
-	"distsim/sim/simtest/sweep"
 )
 
 // What is promised is promised inside the fault model: a run outside it proves nothing,

@@ -7,9 +7,9 @@ import (
 	"testing"
 
 	"distsim/faults"
-	"distsim/faults/planfile"
-	"distsim/internal/testlevel"
-	"distsim/scenarios/internal/scenariotest"
+	"distsim/internal/dev/scenariotest"
+	"distsim/internal/dev/testlevel"
+	"distsim/internal/plan/planfile"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 )

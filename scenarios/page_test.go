@@ -8,9 +8,9 @@ import (
 	"testing"
 
 	"distsim/faults"
+	"distsim/internal/report/page"
+	"distsim/internal/run"
 	"distsim/scenarios"
-	"distsim/sim/run"
-	"distsim/sim/run/page"
 )
 
 // recorded is a run of a scenario with its records.

@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
-	"distsim/internal/testlevel"
-	"distsim/scenarios/internal/scenariotest"
+	"distsim/internal/dev/scenariotest"
+	"distsim/internal/dev/testlevel"
 )
 
 // What a scenario declares depends on its parameters: with too little load or

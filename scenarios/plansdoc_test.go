@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/faults/planfile"
+	"distsim/internal/plan/planfile"
 )
 
 // The plans of the docs are plans: they run, all that they list is applied, and what

@@ -9,9 +9,9 @@ import (
 
 	"distsim/checker"
 	"distsim/faults"
+	"distsim/internal/run"
 	"distsim/scenarios"
 	"distsim/sim"
-	"distsim/sim/run"
 )
 
 // A scenario in another process may fail to run a seed, which is no fault of the program.

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/sim/run"
+	"distsim/internal/run"
 )
 
 // Protocol selects a built-in scenario for a go test. Assign it to simtest.Config.System. Each seed chooses its own

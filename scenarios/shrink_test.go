@@ -7,11 +7,11 @@ import (
 	"testing"
 
 	"distsim/faults"
-	"distsim/faults/shrink"
-	"distsim/internal/testlevel"
-	"distsim/sim/run"
-	"distsim/sim/run/reduce"
-	"distsim/sim/simtest/sweep"
+	"distsim/internal/dev/sweep"
+	"distsim/internal/dev/testlevel"
+	"distsim/internal/run"
+	"distsim/internal/shrink"
+	"distsim/internal/shrink/reduce"
 )
 
 // larger are the scenarios whose failures keep more than six faults, eight operations or 500 records,

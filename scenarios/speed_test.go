@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"distsim/sim/simtest/bench"
+	"distsim/internal/dev/bench"
 )
 
 // BenchmarkEvent is what an event costs in a hunt, with all checks, over one of the frozen loop.

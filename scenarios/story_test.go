@@ -5,9 +5,9 @@ import (
 	"path/filepath"
 	"testing"
 
-	"distsim/checker/story/storytest"
 	"distsim/faults"
-	"distsim/scenarios/internal/scenariotest"
+	"distsim/internal/dev/scenariotest"
+	"distsim/internal/dev/storytest"
 )
 
 // Every scenario that may break a promise has its stories in testdata/stories: a story for

@@ -3,8 +3,8 @@ package scenarios
 import (
 	"testing"
 
-	"distsim/internal/testlevel"
-	"distsim/scenarios/internal/scenariotest"
+	"distsim/internal/dev/scenariotest"
+	"distsim/internal/dev/testlevel"
 )
 
 // Every scenario turns out as declared over a few seeds, and in a sweep over many.

@@ -10,9 +10,9 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/internal/testlevel"
-	"distsim/sim/run/weaken"
-	"distsim/sim/simtest/sweep"
+	"distsim/internal/dev/sweep"
+	"distsim/internal/dev/testlevel"
+	"distsim/internal/hunt/weaken"
 )
 
 // Weakenings have names of their own, and what a scenario tolerates exists.

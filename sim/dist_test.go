@@ -7,7 +7,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 )
 
 const samples = 1_000_000

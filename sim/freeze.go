@@ -6,7 +6,7 @@ import (
 	"reflect" //simlint:allow reflect walks payloads for hashing; order does not depend on addresses
 
 	"distsim/internal/evidence"
-	"distsim/sim/internal/hosted"
+	"distsim/internal/kernel/hosted"
 )
 
 // freezer is the check mode for "messages are frozen once sent": payloads are

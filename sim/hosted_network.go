@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"distsim/internal/guests"
-	"distsim/sim/internal/hosted"
+	"distsim/internal/kernel/hosted"
 )
 
 func (k hostedKernel) Recorded() bool { return k.e.w.trace.keep }

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"distsim/sim/internal/volume"
+	"distsim/internal/kernel/volume"
 )
 
 // The disk of a hosted node is a volume. It has a journal of its own, and shares the queue of syncs, the

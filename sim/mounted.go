@@ -3,7 +3,7 @@ package sim
 import (
 	"strings"
 
-	"distsim/sim/internal/volume"
+	"distsim/internal/kernel/volume"
 )
 
 // With a named file system, a handler's files are on a volume, as those of a guest are. The flat files then only

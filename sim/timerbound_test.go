@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 )
 
 // numbered is a timer key: one of many timers of one type.

@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"distsim/sim/simtest/bench"
+	"distsim/internal/dev/bench"
 )
 
 // lane is one of the loops that a benchmark compares. turn does the i-th piece of

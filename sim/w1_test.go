@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"distsim/sim/simtest/sweep"
+	"distsim/internal/dev/sweep"
 )
 
 // The W1 reference workload: every node pings another once a millisecond.

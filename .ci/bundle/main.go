@@ -1,4 +1,4 @@
-// Command bundle makes the scripts and style sheets of sim/run/page and cmd/simctl/site from their src/, to be embedded:
+// Command bundle makes the scripts and style sheets of internal/report/page and cmd/simctl/internal/site from their src/, to be embedded:
 //
 //	go run -C .ci/bundle .          writes dist/
 //	go run -C .ci/bundle . -check   only says whether dist/ is what src/ makes
@@ -27,8 +27,8 @@ func main() {
 
 // The folders of the HTML report and of the course's site.
 const (
-	report = "../../sim/run/page"
-	site   = "../../cmd/simctl/site"
+	report = "../../internal/report/page"
+	site   = "../../cmd/simctl/internal/site"
 )
 
 var files = []struct{ folder, source, built string }{

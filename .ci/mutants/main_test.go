@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 )
 
 const sampleOutcomes = `building 14 mutants, and running TestSample without any

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"math"
 
-	"distsim/sim/simtest/bench"
+	"distsim/internal/dev/bench"
 )
 
 // metrics are figures by name, such as ratio:handlers.

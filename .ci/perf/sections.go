@@ -62,7 +62,7 @@ func memoryRows() []row {
 func parallelRows() []row {
 	return []row{
 		{0, atLeast(1.8), times, benchmark{"sim", "Parallel", "1s", 2}, "ratio:one-by-one", "two worlds at once, with equal hashes"},
-		{0, atLeast(1.8), times, benchmark{"scenarios/engine/endtoend", "Hunt", "1x", 2}, "ratio:j2", "hunt raft -j 2"},
+		{0, atLeast(1.8), times, benchmark{"internal/hunt/engine/endtoend", "Hunt", "1x", 2}, "ratio:j2", "hunt raft -j 2"},
 		{0, goal{}, times, benchmark{"sim", "Processors", "1s", 2}, "ratio:one-by-one", "two bare loops: what this machine allows now"},
 	}
 }

@@ -20,10 +20,10 @@ import (
 	"strings"
 	"time"
 
-	"distsim/cmd/simctl/zoo"
 	"distsim/internal/dev/figures"
+	"distsim/internal/text/phrase"
+	"distsim/internal/zoo"
 	"distsim/scenarios"
-	"distsim/sim/transcript/phrase"
 )
 
 const record = "zoo"

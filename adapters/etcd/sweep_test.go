@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"distsim/internal/dev/adaptertest"
-	"distsim/internal/testlevel"
-	"distsim/sim/simtest/golden"
+	"distsim/internal/dev/golden"
+	"distsim/internal/dev/testlevel"
 )
 
 func TestSweepRepeats(t *testing.T) { adaptertest.RepeatsSeeds(t, Scenario(), 1000, 2) }

@@ -5,11 +5,11 @@ import (
 	"time"
 
 	"distsim/adapters/etcdraft/host"
+	"distsim/internal/dev/bench"
 	"distsim/nodes/kv"
 	"distsim/nodes/raft"
 	"distsim/sim"
 	"distsim/sim/history"
-	"distsim/sim/simtest/bench"
 )
 
 // BenchmarkCommits compares our own Raft with the library by the commits that a second of

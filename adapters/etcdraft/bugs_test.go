@@ -7,10 +7,10 @@ import (
 	"testing"
 	"time"
 
-	"distsim/cmd/simctl/zoo"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/sweep"
+	"distsim/internal/dev/testlevel"
+	"distsim/internal/zoo"
 	"distsim/scenarios"
-	"distsim/sim/simtest/sweep"
 )
 
 // readBugs returns a copy of the sources, and the patches for it.

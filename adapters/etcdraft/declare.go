@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/internal/planning/faultkind"
+	"distsim/internal/plan/faultkind"
 	"distsim/scenarios"
 	"distsim/sim"
 )

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"distsim/faults"
-	"distsim/faults/planfile"
+	"distsim/internal/plan/planfile"
 	"distsim/scenarios"
 )
 

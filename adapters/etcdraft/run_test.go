@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"distsim/faults"
+	"distsim/internal/dev/sweep"
 	"distsim/scenarios"
-	"distsim/sim/simtest/sweep"
 )
 
 // shape is the group that a seed gets: of any size, with every knob turned now and then.

@@ -8,11 +8,11 @@ import (
 	"time"
 
 	"distsim/adapters/etcdraft/host"
+	"distsim/internal/dev/bench"
 	"distsim/nodes/kv"
 	"distsim/nodes/raft"
 	"distsim/sim"
 	"distsim/sim/history"
-	"distsim/sim/simtest/bench"
 )
 
 const (

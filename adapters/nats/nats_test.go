@@ -5,7 +5,7 @@ import (
 
 	"distsim/checker"
 	"distsim/faults"
-	"distsim/faults/planfile"
+	"distsim/internal/plan/planfile"
 	"distsim/scenarios"
 	"distsim/sim/guest"
 	"distsim/sim/history"

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"distsim/checker/service"
-	"distsim/faults/planfile"
+	"distsim/internal/plan/planfile"
 	"distsim/sim/simtest"
 )
 

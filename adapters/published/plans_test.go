@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"distsim/faults/planfile"
+	"distsim/internal/plan/planfile"
 	"distsim/sim/simtest"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"distsim/checker"
 	"distsim/faults"
-	"distsim/faults/planfile"
+	"distsim/internal/plan/planfile"
 	"distsim/sim/history"
 	"distsim/sim/simtest"
 )

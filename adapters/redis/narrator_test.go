@@ -6,10 +6,10 @@ import (
 	"slices"
 	"testing"
 
-	"distsim/checker/story"
+	"distsim/internal/describe/story"
+	"distsim/internal/run"
 	"distsim/sim"
 	"distsim/sim/history"
-	"distsim/sim/run"
 )
 
 var c1, c2 = sim.Client(1), sim.Client(2)

@@ -10,8 +10,8 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/checker/story"
-	"distsim/faults/planfile"
+	"distsim/internal/describe/story"
+	"distsim/internal/plan/planfile"
 	"distsim/internal/recording"
 	"distsim/scenarios"
 	"distsim/sim"

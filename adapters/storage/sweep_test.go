@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"distsim/faults"
+	"distsim/internal/dev/sweep"
 	"distsim/sim/simtest"
-	"distsim/sim/simtest/sweep"
 )
 
 func TestSweepCommitsSurviveCrashes(t *testing.T) {

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"distsim/internal/dev/adaptertest"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 )
 
 const (

@@ -6,8 +6,8 @@ import (
 	"sort"
 
 	"distsim/checker"
+	"distsim/internal/text/phrase"
 	"distsim/sim/history/ops"
-	"distsim/sim/transcript/phrase"
 )
 
 // commit is an offset of one key in a commit that did not fail.

@@ -7,11 +7,11 @@ import (
 	"testing"
 
 	"distsim/checker"
-	"distsim/checker/internal/histories"
 	"distsim/checker/kafka"
-	"distsim/checker/story"
+	"distsim/internal/describe/story"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
+	"distsim/testdata/generators/histories"
 )
 
 // step is an operation on the key k of a history without concurrency.

@@ -4,9 +4,9 @@ import (
 	"fmt"
 
 	"distsim/checker"
+	"distsim/internal/text/phrase"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
-	"distsim/sim/transcript/phrase"
 )
 
 func (s *store) oneMessagePerOffset() checker.Result {

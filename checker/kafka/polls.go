@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"distsim/checker"
+	"distsim/internal/text/phrase"
 	"distsim/sim/history/ops"
-	"distsim/sim/transcript/phrase"
 )
 
 func pollsInOrder(batches []*batch) checker.Result {

@@ -7,12 +7,12 @@ import (
 	"testing"
 
 	"distsim/checker"
-	"distsim/checker/internal/histories"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/sweep"
+	"distsim/internal/dev/testlevel"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 	"distsim/sim/history/workload"
-	"distsim/sim/simtest/sweep"
+	"distsim/testdata/generators/histories"
 )
 
 // broker keeps logs with gaps, and returns short polls. With a bug, one in four operations misbehaves.

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"sort"
 
-	"distsim/internal/checking/misuse"
+	"distsim/internal/check/misuse"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 )

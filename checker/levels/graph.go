@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"distsim/internal/checking/misuse"
+	"distsim/internal/check/misuse"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 )

@@ -8,12 +8,12 @@ import (
 	"testing"
 
 	"distsim/checker"
-	"distsim/checker/internal/histories"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/bench"
+	"distsim/internal/dev/sweep"
+	"distsim/internal/dev/testlevel"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
-	"distsim/sim/simtest/bench"
-	"distsim/sim/simtest/sweep"
+	"distsim/testdata/generators/histories"
 )
 
 var getsAndPuts = []ops.Kind{ops.Get, ops.Put}

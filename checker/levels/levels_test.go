@@ -6,10 +6,10 @@ import (
 	"testing"
 
 	"distsim/checker"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/sweep"
+	"distsim/internal/dev/testlevel"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
-	"distsim/sim/simtest/sweep"
 )
 
 // weak is a random history of a store that may answer with anything that was written, mostly with

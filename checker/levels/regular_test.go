@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"distsim/checker"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 )

@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"distsim/checker"
+	"distsim/internal/text/phrase"
 	"distsim/sim/history"
-	"distsim/sim/transcript/phrase"
 )
 
 // The models of queues, dirty reads and monotonic keys have no operations in package ops. Their checkers

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"distsim/checker"
+	"distsim/internal/text/phrase"
 	"distsim/sim/history"
-	"distsim/sim/transcript/phrase"
 )
 
 // dirtyRows is a table whose rows are all set by each write, as in Jepsen's tests of Galera and Percona.

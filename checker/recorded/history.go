@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"distsim/internal/text/escape"
 	"distsim/sim/history"
-	"distsim/sim/input/escape"
 )
 
 // Options say what a file leaves open. Those that name other models than the history's are unused.

@@ -6,7 +6,7 @@ import (
 
 	"distsim/checker"
 	"distsim/checker/txn"
-	"distsim/sim/input/escape"
+	"distsim/internal/text/escape"
 )
 
 // The names of the models of transactions.

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"distsim/internal/checking/jepsen"
+	"distsim/internal/check/jepsen"
 )
 
 // object is an event as JSON has it. Values are read apart, as most are simple.

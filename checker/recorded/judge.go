@@ -10,8 +10,8 @@ import (
 
 	"distsim/checker"
 	"distsim/checker/levels"
+	"distsim/internal/text/escape"
 	"distsim/sim/history"
-	"distsim/sim/input/escape"
 )
 
 // Judge decides whether the history is linearizable; for transactions, whether it is strict

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"distsim/checker"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 )
 
 // judged reads and judges a file.

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"io"
 
-	"distsim/sim/input/escape"
+	"distsim/internal/text/escape"
 )
 
 // Limits of one operation. Real histories stay far below.

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"unicode"
 
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 )
 
 // endless repeats a text for ever, and counts what was read.

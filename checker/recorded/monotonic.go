@@ -10,8 +10,8 @@ import (
 	"strings"
 
 	"distsim/checker"
+	"distsim/internal/text/phrase"
 	"distsim/sim/history"
-	"distsim/sim/transcript/phrase"
 )
 
 // monotonic is integers by key that only grow, as in Jepsen's test of TiDB. Each key's values order the

@@ -12,7 +12,7 @@ import (
 	"distsim/checker/levels"
 	"distsim/checker/service"
 	"distsim/checker/txn"
-	"distsim/internal/checking/jepsen"
+	"distsim/internal/check/jepsen"
 	"distsim/internal/text/spelling"
 )
 

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"distsim/checker"
-	"distsim/internal/checking/jepsen"
-	"distsim/internal/checking/misuse"
+	"distsim/internal/check/jepsen"
+	"distsim/internal/check/misuse"
 	"distsim/sim/history"
 )
 

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 )
 
 func TestPlainMapsAreReadAsAllOthers(t *testing.T) {

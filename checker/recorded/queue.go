@@ -4,8 +4,8 @@ import (
 	"fmt"
 
 	"distsim/checker"
+	"distsim/internal/text/phrase"
 	"distsim/sim/history"
-	"distsim/sim/transcript/phrase"
 )
 
 // queue is a queue without an order, as Jepsen's total-queue checks it.

@@ -10,10 +10,10 @@ import (
 
 	"distsim/checker"
 	"distsim/internal/advice"
-	"distsim/internal/checking/jepsen"
+	"distsim/internal/check/jepsen"
+	"distsim/internal/text/phrase"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
-	"distsim/sim/transcript/phrase"
 )
 
 type judgeFunc = func([]history.Op) ([]checker.Result, error)

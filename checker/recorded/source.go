@@ -12,7 +12,7 @@ import (
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/transform"
 
-	"distsim/sim/input/escape"
+	"distsim/internal/text/escape"
 )
 
 // source gives the characters of a file, and knows where it is.

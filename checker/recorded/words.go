@@ -7,9 +7,9 @@ import (
 	"strings"
 
 	"distsim/checker"
+	"distsim/internal/text/phrase"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
-	"distsim/sim/transcript/phrase"
 )
 
 // unquoteResults makes results spell values as the file does. The operations hold values in EDN, and

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"distsim/internal/checking/jepsen"
+	"distsim/internal/check/jepsen"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 )

@@ -7,9 +7,9 @@ import (
 	"sort"
 
 	"distsim/checker"
+	"distsim/internal/text/phrase"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
-	"distsim/sim/transcript/phrase"
 )
 
 // Counter checks ops.Add and ops.Total on counters that start at 0. Each key has one result, counter-in-bounds.

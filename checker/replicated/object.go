@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"distsim/checker"
-	"distsim/internal/checking/misuse"
+	"distsim/internal/check/misuse"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 )

@@ -8,12 +8,12 @@ import (
 	"testing"
 
 	"distsim/checker"
-	"distsim/checker/internal/histories"
 	"distsim/checker/replicated"
+	"distsim/internal/dev/sweep"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 	"distsim/sim/history/workload"
-	"distsim/sim/simtest/sweep"
+	"distsim/testdata/generators/histories"
 )
 
 // store holds sets and counters. With a bug, one in four operations misbehaves.

@@ -7,11 +7,11 @@ import (
 	"testing"
 
 	"distsim/checker"
-	"distsim/checker/internal/histories"
 	"distsim/checker/replicated"
-	"distsim/checker/story"
+	"distsim/internal/describe/story"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
+	"distsim/testdata/generators/histories"
 )
 
 type judge = func([]history.Op) ([]checker.Result, error)

@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"distsim/checker"
+	"distsim/internal/text/phrase"
 	"distsim/sim/history"
-	"distsim/sim/transcript/phrase"
 )
 
 // SetFull is like [Set], but takes every read into account for no-lost-item. An item is known once its insert

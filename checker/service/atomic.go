@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"distsim/checker"
-	"distsim/internal/checking/safety"
+	"distsim/internal/check/safety"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 )

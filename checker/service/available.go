@@ -6,9 +6,9 @@ import (
 	"slices"
 
 	"distsim/checker"
+	"distsim/internal/text/phrase"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
-	"distsim/sim/transcript/phrase"
 )
 
 // lock is the attempts to take one lock.

@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"distsim/checker"
+	"distsim/internal/text/phrase"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
-	"distsim/sim/transcript/phrase"
 )
 
 // ExclusiveFor checks a lock service whose leases last at least so long, such as SET NX PX. It needs no tokens and no audit.

@@ -6,7 +6,7 @@ import (
 
 	"distsim/checker"
 	"distsim/internal/advice"
-	"distsim/internal/checking/safety"
+	"distsim/internal/check/safety"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 )

@@ -13,11 +13,11 @@ import (
 	"distsim/checker"
 	"distsim/checker/service"
 	"distsim/faults"
+	"distsim/internal/dev/golden"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 	"distsim/sim/simtest"
-	"distsim/sim/simtest/golden"
 )
 
 // Each system here is a few handlers whose messages are the operations themselves.

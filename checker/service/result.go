@@ -7,7 +7,7 @@ import (
 
 	"distsim/checker"
 	"distsim/internal/advice"
-	"distsim/internal/checking/misuse"
+	"distsim/internal/check/misuse"
 	"distsim/internal/evidence"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"

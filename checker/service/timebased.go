@@ -7,7 +7,7 @@ import (
 	"strconv"
 
 	"distsim/checker"
-	"distsim/internal/checking/safety"
+	"distsim/internal/check/safety"
 	"distsim/sim/history"
 )
 

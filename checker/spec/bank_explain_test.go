@@ -4,11 +4,11 @@ import (
 	"testing"
 
 	"distsim/checker"
-	. "distsim/checker/internal/histories"
 	"distsim/checker/spec"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/sweep"
+	"distsim/internal/dev/testlevel"
 	"distsim/sim/history"
-	"distsim/sim/simtest/sweep"
+	. "distsim/testdata/generators/histories"
 )
 
 // impossibleBank are histories of the accounts a1, a2 and a3 with 100 each, one

@@ -6,9 +6,9 @@ import (
 	"testing"
 
 	"distsim/checker"
-	"distsim/checker/internal/histories"
-	"distsim/internal/testlevel"
-	"distsim/sim/simtest/sweep"
+	"distsim/internal/dev/sweep"
+	"distsim/internal/dev/testlevel"
+	"distsim/testdata/generators/histories"
 )
 
 // runs are what scenarios record: 200 transactions, up to 12 of them in doubt. If

@@ -4,10 +4,10 @@ import (
 	"testing"
 
 	"distsim/checker"
-	. "distsim/checker/internal/histories"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
+	. "distsim/testdata/generators/histories"
 )
 
 // settle is how a broken bank decides.

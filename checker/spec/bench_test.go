@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"distsim/checker"
-	"distsim/checker/internal/histories"
 	"distsim/checker/spec"
+	"distsim/testdata/generators/histories"
 )
 
 // The yardstick: 10,000 operations of three closed-loop clients on five keys.

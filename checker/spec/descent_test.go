@@ -5,8 +5,8 @@ import (
 
 	"distsim/checker"
 	"distsim/checker/spec"
-	"distsim/internal/testlevel"
-	"distsim/sim/simtest/sweep"
+	"distsim/internal/dev/sweep"
+	"distsim/internal/dev/testlevel"
 )
 
 // The searches agree with brute force as well, with and without Matters.

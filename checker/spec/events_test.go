@@ -4,10 +4,10 @@ import (
 	"testing"
 
 	"distsim/checker"
-	"distsim/checker/internal/histories"
 	"distsim/checker/spec"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
+	"distsim/testdata/generators/histories"
 )
 
 func TestEvents(t *testing.T) {

@@ -4,7 +4,7 @@ import (
 	"math"
 	"testing"
 
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 )
 
 // A tally is how often each explanation is given in a whole sweep. It shows that a test which looks for wrong

@@ -6,11 +6,11 @@ import (
 	"testing"
 
 	"distsim/checker"
-	"distsim/checker/internal/histories"
 	"distsim/checker/spec"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
+	"distsim/testdata/generators/histories"
 )
 
 // contended is what a scenario records: 300 operations of six clients on two locks, up to

@@ -5,10 +5,10 @@ import (
 	"testing"
 
 	"distsim/checker"
-	"distsim/checker/internal/histories"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
+	"distsim/testdata/generators/histories"
 )
 
 type brokenLock = func(l Held, in LockOp, out ops.LockResult, known bool) (Held, bool)

@@ -4,10 +4,10 @@ import (
 	"testing"
 
 	"distsim/checker"
-	. "distsim/checker/internal/histories"
 	"distsim/checker/spec"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 	"distsim/sim/history/ops"
+	. "distsim/testdata/generators/histories"
 )
 
 // decide is how a broken service decides.

@@ -10,12 +10,12 @@ import (
 	"testing"
 
 	"distsim/checker"
-	"distsim/checker/internal/histories"
 	"distsim/checker/spec"
+	"distsim/internal/dev/sweep"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 	"distsim/sim/history/workload"
-	"distsim/sim/simtest/sweep"
+	"distsim/testdata/generators/histories"
 )
 
 func checkRegisters(t *testing.T, initial string, h []history.Op) checker.Result {

@@ -5,9 +5,9 @@ import (
 	"testing"
 
 	"distsim/checker"
-	"distsim/checker/internal/histories"
 	"distsim/checker/spec"
 	"distsim/sim/history"
+	"distsim/testdata/generators/histories"
 )
 
 func TestMutex(t *testing.T) {

@@ -6,12 +6,12 @@ import (
 	"testing"
 
 	"distsim/checker"
-	"distsim/checker/internal/histories"
 	"distsim/checker/spec"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/sweep"
+	"distsim/internal/dev/testlevel"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
-	"distsim/sim/simtest/sweep"
+	"distsim/testdata/generators/histories"
 )
 
 // crowds are shapes of histories that made mistakes show: deletes around long operations, a

@@ -8,11 +8,11 @@ import (
 	"pgregory.net/rapid"
 
 	"distsim/checker"
-	"distsim/checker/internal/histories"
 	"distsim/checker/spec"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
+	"distsim/testdata/generators/histories"
 )
 
 type kvSpec = checker.Spec[spec.Cell, ops.Op, ops.Result]

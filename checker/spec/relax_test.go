@@ -8,10 +8,10 @@ import (
 	"testing"
 
 	"distsim/checker"
-	"distsim/checker/internal/histories"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
+	"distsim/testdata/generators/histories"
 )
 
 // fewValued is a seeded history of one key with four values, by invocation.

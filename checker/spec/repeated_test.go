@@ -6,11 +6,11 @@ import (
 	"testing"
 
 	"distsim/checker"
-	"distsim/checker/internal/histories"
 	"distsim/checker/spec"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
+	"distsim/testdata/generators/histories"
 )
 
 // Histories that zones do not decide: registers that hold 0 to 4, as Jepsen's do, and refusals that

@@ -11,9 +11,9 @@ import (
 
 	"distsim/checker"
 	"distsim/checker/txn"
+	"distsim/internal/dev/sweep"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
-	"distsim/sim/simtest/sweep"
 )
 
 // The definitions in this file use no graph. A history has a level if its transactions can commit in some

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"distsim/internal/checking/misuse"
+	"distsim/internal/check/misuse"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 )

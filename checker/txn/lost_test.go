@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/checker/story"
 	"distsim/checker/txn"
+	"distsim/internal/describe/story"
 )
 
 func TestAMissingAppendComesFirst(t *testing.T) {

@@ -3,8 +3,8 @@ package txn
 import (
 	"fmt"
 
+	"distsim/internal/text/phrase"
 	"distsim/sim/history/ops"
-	"distsim/sim/transcript/phrase"
 )
 
 // ignoredRead is a read that Options.IgnoreUnwritten skipped.

@@ -6,9 +6,9 @@ import (
 	"slices"
 
 	"distsim/checker"
-	"distsim/internal/checking/misuse"
+	"distsim/internal/check/misuse"
+	"distsim/internal/text/phrase"
 	"distsim/sim/history"
-	"distsim/sim/transcript/phrase"
 )
 
 // Options adjust a check.

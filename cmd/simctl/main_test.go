@@ -29,7 +29,7 @@ func TestInitializersStaySmall(t *testing.T) {
 		if strings.HasPrefix(name, self.Prefix) {
 			own += allocs
 		}
-		if name == "distsim/sim/guest/internal/tracer" { // a tracer runs no later one
+		if name == "distsim/internal/guests/tracer" { // a tracer runs no later one
 			tracer = all
 		}
 	}

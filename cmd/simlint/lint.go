@@ -15,7 +15,7 @@ import (
 	"golang.org/x/tools/go/packages"
 
 	"distsim/cmd/simlint/internal/layer"
-	"distsim/cmd/simlint/rules"
+	"distsim/cmd/simlint/internal/rules"
 	"distsim/internal/self"
 )
 
@@ -24,8 +24,8 @@ import (
 // of guest builds and runs processes.
 func simulated(path string) bool {
 	under := func(root string) bool { return path == root || strings.HasPrefix(path, root+"/") }
-	outside := under(self.Prefix+"sim/simtest") || under(self.Prefix+"sim/run") || under(self.Prefix+"sim/input") || under(self.Prefix+"sim/guest")
-	if under(self.Prefix+"sim/guest/internal/network") || under(self.Prefix+"sim/guest/internal/disk") {
+	outside := under(self.Prefix+"sim/simtest") || under(self.Prefix+"internal/run") || under(self.Prefix+"sim/input") || under(self.Prefix+"sim/guest")
+	if under(self.Prefix+"internal/guests/network") || under(self.Prefix+"internal/guests/disk") {
 		return true
 	}
 	return (under(self.Prefix+"sim") || under(self.Prefix+"nodes") || under(self.Prefix+"faults")) && !outside

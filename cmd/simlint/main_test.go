@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"distsim/internal/dev/testlevel"
 	"distsim/internal/self"
-	"distsim/internal/testlevel"
 )
 
 // TestRepoIsDeterministic applies the determinism rules to the packages they are
@@ -42,8 +42,8 @@ func notice(t *testing.T, roots ...string) {
 
 func TestExempt(t *testing.T) {
 	tests := map[string]bool{
-		"distsim/sim": false, "distsim/sim/history": false, "distsim/nodes/simtest": false, "distsim/faults/planfile": false,
-		"distsim/sim/simtest": true, "distsim/sim/simtest/gen": true, "distsim/sim/run": true, "distsim/sim/input/escape": true, "distsim/sim/simtester": false,
+		"distsim/sim": false, "distsim/sim/history": false, "distsim/nodes/simtest": false, "distsim/internal/plan/planfile": false,
+		"distsim/sim/simtest": true, "distsim/sim/simtest/gen": true, "distsim/internal/run": true, "distsim/internal/text/escape": true, "distsim/sim/simtester": false,
 		self.Module: true, "distsim/cmd/simctl": true, "distsim/scenarios": true, "distsim/checker": true,
 		"example.com/app/cmd": false, "example.com/distsim/cmd": false, "distsimulator/cmd": false, self.Prefix + "simple": true,
 	}

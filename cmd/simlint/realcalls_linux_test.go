@@ -23,9 +23,9 @@ func pure() (sys.Timespec, string) { return sys.NsecToTimespec(1), sys.Errno(2).
 `
 	dir := t.TempDir()
 	err := os.CopyFS(dir, fstest.MapFS{
-		"go.mod": {Data: []byte("module distsim\ngo 1.26\n")},
-		"sim/guest/internal/system/linux/unix.go": {Data: []byte(source)},
-		"sim/guest/internal/tracer/unix.go":       {Data: []byte(source)},
+		"go.mod":                               {Data: []byte("module distsim\ngo 1.26\n")},
+		"internal/guests/system/linux/unix.go": {Data: []byte(source)},
+		"internal/guests/tracer/unix.go":       {Data: []byte(source)},
 	})
 	if err != nil {
 		t.Fatal(err)

@@ -13,7 +13,7 @@ import (
 // guestKinds are generated only in worlds with guests.
 var guestKinds = []faults.Kind{"stall", "terminate", "kill_child", "recreate", "hold_connection", "reset_connection", "drop_connection", "freeze"}
 
-// The tests of sim/guest/internal/network and of the guests run these faults on connections that carry data.
+// The tests of internal/guests/network and of the guests run these faults on connections that carry data.
 func TestConnectionFaultsWithoutAConnection(t *testing.T) {
 	commit := faults.Connection{To: []sim.NodeID{n(1)}, Contains: "COMMIT"}
 	w := mixedWorld(t, 1)

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/dev/testlevel"
 	"distsim/internal/guests"
-	"distsim/internal/testlevel"
 	"distsim/sim"
 	"distsim/sim/simtest"
 )

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/faults/planfile"
+	"distsim/internal/plan/planfile"
 	"distsim/sim"
 )
 

@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"distsim/faults"
+	"distsim/internal/dev/testlevel"
 	"distsim/internal/guests"
-	"distsim/internal/testlevel"
 	"distsim/sim"
 	"distsim/sim/simtest"
 )

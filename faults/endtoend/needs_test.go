@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/dev/testlevel"
 	"distsim/internal/guests"
-	"distsim/internal/testlevel"
 	"distsim/sim"
 )
 

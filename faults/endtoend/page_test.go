@@ -15,8 +15,8 @@ import (
 	"testing"
 
 	"distsim/faults"
+	"distsim/internal/dev/golden"
 	"distsim/sim/simtest"
-	"distsim/sim/simtest/golden"
 )
 
 // docs/faults.md is made from what the types say of themselves and from their golden

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/internal/planning/schedule"
-	"distsim/sim/simtest/golden"
+	"distsim/internal/dev/golden"
+	"distsim/internal/plan/schedule"
 )
 
 func TestGuestsPageHasTheRecipes(t *testing.T) {

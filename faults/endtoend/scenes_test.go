@@ -8,8 +8,8 @@ import (
 	"pgregory.net/rapid"
 
 	"distsim/faults"
-	"distsim/internal/planning/rounds"
-	"distsim/internal/planning/schedule"
+	"distsim/internal/plan/rounds"
+	"distsim/internal/plan/schedule"
 	"distsim/sim"
 )
 

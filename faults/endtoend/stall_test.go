@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/faults/planfile"
 	"distsim/internal/guests"
+	"distsim/internal/plan/planfile"
 	"distsim/sim"
 	"distsim/sim/simtest"
 )

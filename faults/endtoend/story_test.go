@@ -5,10 +5,10 @@ import (
 	"testing"
 
 	"distsim/faults"
+	"distsim/internal/describe/transcript"
+	"distsim/internal/dev/golden"
 	"distsim/sim"
 	"distsim/sim/simtest"
-	"distsim/sim/simtest/golden"
-	"distsim/sim/transcript"
 )
 
 // wantStory compares what a world with kept records has gone through, told in

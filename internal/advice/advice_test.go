@@ -15,8 +15,8 @@ import (
 
 // adviceSources have the texts that the runs of a Compose project can print.
 var adviceSources = []string{
-	"sim/*.go", "sim/run/*.go", "sim/run/causes/*.go", "checker/*.go", "checker/service/result.go", "checker/story/*.go",
-	"sim/guest/image.go", "sim/guest/internal/disk/*.go", "sim/guest/internal/host/*.go", "sim/guest/internal/mounts/*.go", "sim/guest/internal/tracer/main.go",
+	"sim/*.go", "internal/run/*.go", "internal/explain/causes/*.go", "checker/*.go", "checker/service/result.go", "internal/describe/story/*.go",
+	"sim/guest/image.go", "internal/guests/disk/*.go", "internal/guests/host/*.go", "internal/guests/mounts/*.go", "internal/guests/tracer/main.go",
 	"internal/hunt/*.go", "sim/simtest/coverage.go", "sim/simtest/untested.go", "sim/simtest/message.go", "sim/simtest/outcome.go",
 }
 

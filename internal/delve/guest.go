@@ -11,11 +11,11 @@ import (
 	"slices"
 	"strings"
 
+	"distsim/internal/describe/nodenames"
 	"distsim/internal/guests"
-	"distsim/internal/trace/nodenames"
+	"distsim/internal/run"
+	"distsim/internal/text/phrase"
 	"distsim/sim"
-	"distsim/sim/run"
-	"distsim/sim/transcript/phrase"
 )
 
 // InGuest reports whether a record of a run belongs to a Go guest.

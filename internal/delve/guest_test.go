@@ -5,9 +5,9 @@ import (
 	"strings"
 	"testing"
 
+	"distsim/internal/explain/causes"
 	"distsim/internal/guests"
 	"distsim/sim"
-	"distsim/sim/run/causes"
 )
 
 // n1 stands for a Go guest, and n2 for a native program.

@@ -7,9 +7,9 @@ import (
 	"strconv"
 	"strings"
 
+	"distsim/internal/explain/causes"
+	"distsim/internal/run"
 	"distsim/sim"
-	"distsim/sim/run"
-	"distsim/sim/run/causes"
 )
 
 // Explained returns the record that begins the step to debug in an explained run: the step that panics, or the

@@ -7,10 +7,10 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/explain/causes"
+	"distsim/internal/run"
 	"distsim/sim"
 	"distsim/sim/history"
-	"distsim/sim/run"
-	"distsim/sim/run/causes"
 )
 
 type echo struct{}

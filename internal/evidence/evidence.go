@@ -3,7 +3,7 @@
 //
 // # Limits
 //
-// Some code still parses a finished message: checker/story for its headlines and sentences, and simtest and simctl stress
+// Some code still parses a finished message: internal/describe/story for its headlines and sentences, and simtest and simctl stress
 // for their reports.
 package evidence
 

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"distsim/faults"
-	"distsim/internal/failure/cause"
+	"distsim/internal/report/cause"
 )
 
 // Known counts the runs of each cause that a team has accepted.

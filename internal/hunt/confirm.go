@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
+	"distsim/internal/run"
 	"distsim/sim"
-	"distsim/sim/run"
 )
 
 // A small map has the same order in seven of eight iterations. A failure that depends on one such iteration survives

@@ -11,8 +11,8 @@ import (
 	"sync/atomic"
 	"time"
 
-	"distsim/internal/planning/matrix"
-	"distsim/sim/transcript/phrase"
+	"distsim/internal/plan/matrix"
+	"distsim/internal/text/phrase"
 )
 
 // runsPerSeed is how many runs without faults a seed costs at most, as a rule, with its restarts and its audit.

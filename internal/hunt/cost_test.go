@@ -6,9 +6,9 @@ import (
 	"testing"
 	"time"
 
-	"distsim/internal/planning/matrix"
-	"distsim/internal/planning/recovery"
-	"distsim/internal/planning/sites"
+	"distsim/internal/plan/matrix"
+	"distsim/internal/plan/recovery"
+	"distsim/internal/plan/sites"
 	"distsim/sim"
 )
 

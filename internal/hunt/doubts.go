@@ -7,11 +7,11 @@ import (
 	"strings"
 
 	"distsim/internal/advice"
-	"distsim/internal/checking/witness"
+	"distsim/internal/check/witness"
 	"distsim/internal/doubt"
-	"distsim/internal/failure/cause"
-	"distsim/sim/run"
-	"distsim/sim/transcript/phrase"
+	"distsim/internal/report/cause"
+	"distsim/internal/run"
+	"distsim/internal/text/phrase"
 )
 
 // Many doubts depend on which seeds have run. So that no verdict is left to chance, the runs of a hunt only raise such a

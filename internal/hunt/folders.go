@@ -10,9 +10,9 @@ import (
 	"strings"
 
 	"distsim/faults"
-	"distsim/faults/planfile"
 	"distsim/internal/lazyregexp"
-	"distsim/sim/input/escape"
+	"distsim/internal/plan/planfile"
+	"distsim/internal/text/escape"
 )
 
 // PlanRoot has a folder of saved plans for each Go test of a package, and for each Compose project.

@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"distsim/internal/doubt"
-	"distsim/sim/run"
+	"distsim/internal/run"
 )
 
 // HostInternals is what simctl needs of a remote.Host beyond its API.

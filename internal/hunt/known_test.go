@@ -3,7 +3,7 @@ package hunt
 import (
 	"testing"
 
-	"distsim/sim/run"
+	"distsim/internal/run"
 )
 
 // Known causes excuse their own failures, and nothing else that a PASS needs.

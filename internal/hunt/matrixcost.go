@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"distsim/internal/planning/matrix"
+	"distsim/internal/plan/matrix"
 )
 
 // HasMatrix reports whether the first seeds of the test are those of a fault matrix.

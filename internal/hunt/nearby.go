@@ -5,10 +5,10 @@ import (
 	"slices"
 
 	"distsim/faults"
-	"distsim/faults/near"
-	"distsim/internal/failure/cause"
-	"distsim/internal/guests/widen"
-	"distsim/sim/run"
+	"distsim/internal/plan/near"
+	"distsim/internal/plan/widen"
+	"distsim/internal/report/cause"
+	"distsim/internal/run"
 )
 
 // nearbySeeds is how many seeds a saved plan gets in each of its variations.

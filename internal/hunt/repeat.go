@@ -5,9 +5,9 @@ import (
 	"slices"
 
 	"distsim/faults"
-	"distsim/internal/failure/cause"
 	"distsim/internal/kernel/startup"
-	"distsim/sim/run"
+	"distsim/internal/report/cause"
+	"distsim/internal/run"
 )
 
 // RepeatedSeeds is how many of a hunt's first seeds run again by default.

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"distsim/faults"
-	"distsim/internal/failure/cause"
-	"distsim/sim/run"
+	"distsim/internal/report/cause"
+	"distsim/internal/run"
 )
 
 // A Result is what a session needs to know of a run.

@@ -8,7 +8,7 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/doubt"
-	"distsim/internal/failure/shrunk"
+	"distsim/internal/report/shrunk"
 )
 
 // Settings are all that differs between hunts.

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/internal/failure/cause"
-	"distsim/sim/run"
+	"distsim/internal/report/cause"
+	"distsim/internal/run"
 )
 
 // transcript drives a session with invented results, and lists its jobs and the standings of the runs that do not pass.

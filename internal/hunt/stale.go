@@ -6,10 +6,10 @@ import (
 	"strings"
 
 	"distsim/faults"
-	"distsim/internal/failure/cause"
+	"distsim/internal/report/cause"
+	"distsim/internal/run"
+	"distsim/internal/text/escape"
 	"distsim/sim"
-	"distsim/sim/input/escape"
-	"distsim/sim/run"
 )
 
 // RecordAgain is the remedy for a saved plan that no longer fits the code.

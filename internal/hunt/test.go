@@ -5,9 +5,9 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/doubt"
-	"distsim/internal/planning/matrix"
+	"distsim/internal/plan/matrix"
+	"distsim/internal/run"
 	"distsim/sim"
-	"distsim/sim/run"
 )
 
 // A Test is what simctl hunts: a scenario, or a simtest.Config without a testing.T. Its methods may be called in parallel.

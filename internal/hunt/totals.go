@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"distsim/checker"
-	"distsim/sim/run"
+	"distsim/internal/run"
 )
 
 // Totals are what the summary of a test needs beside the coverage.

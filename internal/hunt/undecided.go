@@ -5,9 +5,9 @@ import (
 	"slices"
 
 	"distsim/checker"
-	"distsim/internal/failure/cause"
-	"distsim/sim/run"
-	"distsim/sim/transcript/phrase"
+	"distsim/internal/report/cause"
+	"distsim/internal/run"
+	"distsim/internal/text/phrase"
 )
 
 const (

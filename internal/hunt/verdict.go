@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"distsim/internal/doubt"
-	"distsim/sim/run"
+	"distsim/internal/run"
 )
 
 // A Sweep is what the runs of a hunt have shown, as far as its verdict and its summary depend on that.

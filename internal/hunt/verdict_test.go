@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"distsim/internal/doubt"
-	"distsim/sim/run"
+	"distsim/internal/run"
 )
 
 func TestVerdicts(t *testing.T) {

@@ -8,7 +8,7 @@ import (
 	"fmt"
 	"strings"
 
-	"distsim/checker/story"
+	"distsim/internal/describe/story"
 )
 
 // Version is that of the format.

@@ -11,7 +11,7 @@ import (
 	"sync"
 	"testing"
 
-	"distsim/sim/simtest/golden"
+	"distsim/internal/dev/golden"
 )
 
 const root = "../.."

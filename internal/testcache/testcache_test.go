@@ -11,7 +11,7 @@ import (
 	"testing/fstest"
 	"time"
 
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 )
 
 // The go command decides what is cached, so only it can show that the detour still works.

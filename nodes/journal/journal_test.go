@@ -8,7 +8,7 @@ import (
 
 	"distsim/checker"
 	"distsim/faults"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 	"distsim/nodes/client"
 	"distsim/sim"
 	"distsim/sim/history"

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 	"distsim/nodes/kv"
 	"distsim/nodes/raft"
 	"distsim/sim"

@@ -7,12 +7,12 @@ import (
 
 	"distsim/checker"
 	"distsim/checker/spec"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/sweep"
+	"distsim/internal/dev/testlevel"
 	"distsim/nodes/kv"
 	"distsim/nodes/raft"
 	"distsim/sim"
 	"distsim/sim/history"
-	"distsim/sim/simtest/sweep"
 )
 
 // The sweep runs random faults over clusters of every size. While they last,

@@ -9,12 +9,12 @@ import (
 
 	"distsim/checker"
 	"distsim/checker/spec"
+	"distsim/internal/dev/bench"
 	"distsim/nodes/kv"
 	"distsim/nodes/raft"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
-	"distsim/sim/simtest/bench"
 )
 
 // w2Servers are those of the Raft reference workload W2: heartbeats every 50 ms,

@@ -5,11 +5,11 @@ import (
 	"testing"
 	"time"
 
+	"distsim/internal/dev/golden"
 	"distsim/nodes/kv"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
-	"distsim/sim/simtest/golden"
 )
 
 // A tale is a short run told in words, kept in testdata/raft.

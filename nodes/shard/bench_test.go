@@ -7,10 +7,10 @@ import (
 	"testing"
 	"time"
 
+	"distsim/internal/dev/bench"
 	"distsim/nodes/kv"
 	"distsim/nodes/shard"
 	"distsim/sim"
-	"distsim/sim/simtest/bench"
 )
 
 // BenchmarkGroups runs one group on three servers, and a hundred groups of three, with a shard each,

@@ -5,12 +5,12 @@ import (
 	"testing"
 	"time"
 
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/sweep"
+	"distsim/internal/dev/testlevel"
 	"distsim/nodes/kv"
 	"distsim/nodes/shard"
 	"distsim/sim"
 	"distsim/sim/history"
-	"distsim/sim/simtest/sweep"
 )
 
 // Shards move, split and merge while servers crash, pause and are cut off, and messages are lost,

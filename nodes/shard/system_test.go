@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 	"distsim/nodes/kv"
 	"distsim/nodes/shard"
 	"distsim/sim"

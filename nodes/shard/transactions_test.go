@@ -6,7 +6,7 @@ import (
 
 	"distsim/checker"
 	"distsim/checker/spec"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 	"distsim/nodes/shard"
 	"distsim/nodes/twopc"
 	"distsim/sim"

@@ -5,13 +5,13 @@ import (
 	"testing"
 	"time"
 
+	"distsim/internal/describe/transcript"
+	"distsim/internal/dev/golden"
 	"distsim/nodes/client"
 	"distsim/nodes/shard"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
-	"distsim/sim/simtest/golden"
-	"distsim/sim/transcript"
 )
 
 // A shard moves from g1 to g2 while c1 uses it. Each group has one member, so the story is about the

@@ -10,11 +10,11 @@ import (
 
 	"pgregory.net/rapid"
 
-	"distsim/internal/testlevel"
+	"distsim/internal/describe/transcript"
+	"distsim/internal/dev/testlevel"
 	"distsim/nodes/lock"
 	"distsim/nodes/snowflake"
 	"distsim/sim"
-	"distsim/sim/transcript"
 )
 
 // leasedTale is a lock service of one server, n1, and two generators, n2 and n3, that share

@@ -7,7 +7,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 	"distsim/nodes/snowflake"
 	"distsim/sim"
 	"distsim/sim/history"

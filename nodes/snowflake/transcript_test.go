@@ -6,12 +6,12 @@ import (
 	"testing"
 	"time"
 
+	"distsim/internal/describe/transcript"
+	"distsim/internal/dev/golden"
 	"distsim/nodes/snowflake"
 	"distsim/nodes/snowflake/invariant"
 	"distsim/nodes/snowflake/naive"
 	"distsim/sim"
-	"distsim/sim/simtest/golden"
-	"distsim/sim/transcript"
 )
 
 const ms = time.Millisecond

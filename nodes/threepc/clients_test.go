@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 	"distsim/nodes/twopc/bank"
 	"distsim/sim"
 	"distsim/sim/history"

@@ -5,11 +5,11 @@ import (
 	"testing"
 	"time"
 
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/sweep"
+	"distsim/internal/dev/testlevel"
 	"distsim/nodes/twopc"
 	"distsim/sim"
 	"distsim/sim/history"
-	"distsim/sim/simtest/sweep"
 )
 
 // lateCopies doubles every request of clients, and holds the copy back.

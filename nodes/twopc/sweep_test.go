@@ -6,11 +6,11 @@ import (
 	"testing"
 	"time"
 
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/sweep"
+	"distsim/internal/dev/testlevel"
 	"distsim/nodes/twopc"
 	"distsim/sim"
 	"distsim/sim/history"
-	"distsim/sim/simtest/sweep"
 )
 
 // The sweep runs random faults over every way to keep decisions, with and without

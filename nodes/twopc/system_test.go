@@ -8,12 +8,12 @@ import (
 	"testing"
 	"time"
 
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/sweep"
+	"distsim/internal/dev/testlevel"
 	"distsim/nodes/twopc"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
-	"distsim/sim/simtest/sweep"
 )
 
 func lan(seed uint64) sim.Config {

@@ -8,10 +8,10 @@ import (
 	"testing"
 	"time"
 
+	"distsim/internal/dev/golden"
 	"distsim/nodes/twopc"
 	"distsim/sim"
 	"distsim/sim/history/ops"
-	"distsim/sim/simtest/golden"
 )
 
 // A tale is a short run told in words, kept in testdata/twopc.

@@ -3,7 +3,7 @@ package protocoltest_test
 import (
 	"testing"
 
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 	"distsim/nodes/wal"
 	"distsim/scenarios/protocoltest"
 	"distsim/sim"

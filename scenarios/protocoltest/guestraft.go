@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"distsim/checker/spec"
-	"distsim/internal/raftmirror"
+	"distsim/internal/check/raftmirror"
 	"distsim/internal/semantics"
 	"distsim/nodes/kv"
 	"distsim/sim"

@@ -13,9 +13,9 @@ import (
 
 	"distsim/internal/guests"
 	"distsim/internal/guests/observed"
+	"distsim/internal/guests/operations"
 	"distsim/nodes/kv"
 	"distsim/sim"
-	"distsim/sim/guest/operations"
 	"distsim/sim/history"
 )
 

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"distsim/faults"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 	"distsim/scenarios/protocoltest"
 	"distsim/sim"
 	"distsim/sim/simtest"

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"time"
 
-	"distsim/internal/raftmirror"
+	"distsim/internal/check/raftmirror"
 	"distsim/nodes/kv"
 	"distsim/sim"
 	"distsim/sim/history"

@@ -3,7 +3,7 @@ package protocoltest
 import (
 	"slices"
 
-	"distsim/internal/raftmirror"
+	"distsim/internal/check/raftmirror"
 	"distsim/internal/semantics"
 	"distsim/nodes/raft/invariant"
 	"distsim/sim"

@@ -8,9 +8,9 @@ import (
 
 	"distsim/internal/evidence"
 	"distsim/internal/kernel/startup"
+	"distsim/internal/run"
 	"distsim/sim"
 	"distsim/sim/history"
-	"distsim/sim/run"
 )
 
 // silentTimeouts is for how many timeouts a bank must say nothing about its transactions, to be at rest.

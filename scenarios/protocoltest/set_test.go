@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 	"distsim/nodes/wal"
 	"distsim/scenarios/protocoltest"
 	"distsim/sim"

@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"distsim/faults"
+	"distsim/internal/dev/semanticstest"
 	"distsim/internal/semantics"
-	"distsim/internal/semantics/semanticstest"
 	"distsim/sim"
 	"distsim/sim/simtest"
 )

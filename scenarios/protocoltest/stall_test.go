@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/dev/semanticstest"
 	"distsim/internal/semantics"
-	"distsim/internal/semantics/semanticstest"
 	"distsim/scenarios/protocoltest"
 	"distsim/sim"
 	"distsim/sim/history"

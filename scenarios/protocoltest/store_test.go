@@ -5,9 +5,9 @@ import (
 	"testing"
 
 	"distsim/faults"
+	"distsim/internal/dev/semanticstest"
+	"distsim/internal/dev/testlevel"
 	"distsim/internal/semantics"
-	"distsim/internal/semantics/semanticstest"
-	"distsim/internal/testlevel"
 	"distsim/scenarios/protocoltest"
 	"distsim/sim"
 	"distsim/sim/simtest"

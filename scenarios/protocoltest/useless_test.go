@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 	"distsim/scenarios/protocoltest"
 	"distsim/sim"
 	"distsim/sim/history"

@@ -6,8 +6,8 @@ package sim_test
 import (
 	"testing"
 
-	"distsim/internal/testlevel"
-	"distsim/sim/simtest/sweep"
+	"distsim/internal/dev/sweep"
+	"distsim/internal/dev/testlevel"
 )
 
 func TestMain(m *testing.M) {

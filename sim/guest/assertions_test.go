@@ -15,7 +15,7 @@ import (
 	"github.com/antithesishq/antithesis-sdk-go/lifecycle"
 
 	"distsim/faults"
-	"distsim/sim/run"
+	"distsim/internal/run"
 )
 
 func init() {

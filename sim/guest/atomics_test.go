@@ -9,11 +9,11 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/dev/sweep"
+	"distsim/internal/run"
+	"distsim/internal/shrink/reduce"
 	"distsim/sim"
 	"distsim/sim/guest"
-	"distsim/sim/run"
-	"distsim/sim/run/reduce"
-	"distsim/sim/simtest/sweep"
 )
 
 // meter runs testdata/meter under stalls.

@@ -9,10 +9,10 @@ import (
 	"strings"
 
 	"distsim/internal/guests"
-	"distsim/sim/guest/internal/build"
-	"distsim/sim/guest/internal/disk"
-	"distsim/sim/guest/internal/mounts"
-	"distsim/sim/guest/internal/system/wire"
+	"distsim/internal/guests/build"
+	"distsim/internal/guests/disk"
+	"distsim/internal/guests/mounts"
+	"distsim/internal/guests/system/wire"
 )
 
 // check says what is wrong with the options of a program, or with its arguments. ofKind is the result of the

@@ -4,10 +4,10 @@ import (
 	"fmt"
 
 	"distsim/internal/guests/container"
+	"distsim/internal/guests/mounts"
+	"distsim/internal/guests/network"
+	"distsim/internal/guests/process"
 	"distsim/sim"
-	"distsim/sim/guest/internal/mounts"
-	"distsim/sim/guest/internal/network"
-	"distsim/sim/guest/internal/process"
 )
 
 // Internals is for distsim's own packages. It is not part of the API, and may change in any version.

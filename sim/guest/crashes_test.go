@@ -11,10 +11,10 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/faults/planfile"
+	"distsim/internal/plan/planfile"
+	"distsim/internal/run"
 	"distsim/sim"
 	"distsim/sim/guest"
-	"distsim/sim/run"
 	"distsim/sim/simtest"
 )
 

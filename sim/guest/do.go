@@ -5,7 +5,7 @@ import (
 	"sync/atomic"
 
 	"distsim/internal/guests"
-	"distsim/sim/guest/operations"
+	"distsim/internal/guests/operations"
 )
 
 // Do records an operation of a client in the history: its input before call runs, and its outcome after.

@@ -22,9 +22,9 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/run"
 	"distsim/sim"
 	"distsim/sim/guest"
-	"distsim/sim/run"
 )
 
 func init() {

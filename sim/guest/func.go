@@ -11,9 +11,9 @@ import (
 	"testing"
 
 	"distsim/internal/guests"
-	"distsim/sim/guest/internal/build"
-	"distsim/sim/guest/internal/host"
-	"distsim/sim/guest/internal/system/wire"
+	"distsim/internal/guests/build"
+	"distsim/internal/guests/host"
+	"distsim/internal/guests/system/wire"
 )
 
 // Func returns a program that runs a function in place of main: ordinary Go, with goroutines, sockets and

@@ -11,10 +11,10 @@ import (
 	"time"
 
 	"distsim/internal/guests"
+	"distsim/internal/guests/host"
+	"distsim/internal/guests/hostfile"
+	"distsim/internal/guests/images"
 	"distsim/sim"
-	"distsim/sim/guest/internal/host"
-	"distsim/sim/guest/internal/hostfile"
-	"distsim/sim/guest/internal/images"
 )
 
 // An Image is the content of a disk, for [Program.Image]. [Program.Prepare] and [Program.Prepared] return one.

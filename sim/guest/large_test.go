@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/run"
 	"distsim/sim/guest"
-	"distsim/sim/run"
 )
 
 func init() {

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 	"distsim/sim"
 	"distsim/sim/guest"
 )

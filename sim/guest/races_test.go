@@ -14,12 +14,12 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/dev/sweep"
+	"distsim/internal/run"
+	"distsim/internal/shrink/reduce"
 	"distsim/sim"
 	"distsim/sim/guest"
-	"distsim/sim/run"
-	"distsim/sim/run/reduce"
 	"distsim/sim/simtest"
-	"distsim/sim/simtest/sweep"
 )
 
 // racer runs a program with a race that only a stall exposes, or with the argument "fixed" its twin.

@@ -11,8 +11,8 @@ import (
 	"strings"
 	"testing"
 
+	"distsim/internal/dev/sweep"
 	"distsim/sim/guest"
-	"distsim/sim/simtest/sweep"
 )
 
 const sdk, asserting = "github.com/antithesishq/antithesis-sdk-go", "../../testdata/antithesis"

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"distsim/sim/guest/internal/host"
+	"distsim/internal/guests/host"
 )
 
 // A State shows values in a program's memory to invariants, fault targets and reports, as the fields of its view.

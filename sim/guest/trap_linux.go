@@ -4,7 +4,7 @@ import (
 	"syscall"
 	"unsafe"
 
-	"distsim/sim/guest/internal/system/wire"
+	"distsim/internal/guests/system/wire"
 )
 
 // funcMain makes a closure escape to the heap. The compiler cannot see that the system layer keeps it, and would

@@ -17,8 +17,8 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/guests"
+	"distsim/internal/run"
 	"distsim/sim"
-	"distsim/sim/run"
 )
 
 func init() {

@@ -9,12 +9,12 @@ import (
 	"distsim/faults"
 	"distsim/internal/advice"
 	"distsim/internal/hunt/survey"
-	"distsim/internal/planning/recovery"
-	"distsim/internal/planning/rounds"
-	"distsim/internal/planning/schedule"
+	"distsim/internal/plan/recovery"
+	"distsim/internal/plan/rounds"
+	"distsim/internal/plan/schedule"
+	"distsim/internal/run"
 	"distsim/internal/semantics"
 	"distsim/sim"
-	"distsim/sim/run"
 	"distsim/sim/simtest/internal/timescale"
 )
 

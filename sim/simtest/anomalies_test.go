@@ -7,12 +7,12 @@ import (
 
 	"distsim/checker"
 	"distsim/checker/spec"
-	"distsim/faults/planfile"
 	"distsim/internal/advice"
+	"distsim/internal/plan/planfile"
+	"distsim/internal/run"
+	"distsim/internal/shrink/reduce"
 	"distsim/sim"
 	"distsim/sim/history"
-	"distsim/sim/run"
-	"distsim/sim/run/reduce"
 )
 
 // halfDurable saves only the value 1. After a crash it has nothing, or that old value.

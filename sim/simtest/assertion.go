@@ -6,8 +6,8 @@ import (
 
 	"distsim/checker"
 	"distsim/internal/evidence"
+	"distsim/internal/hunt/remote"
 	"distsim/sim"
-	"distsim/sim/run/remote"
 )
 
 // The code under test may assert with the testing.T of its subtest, or with that of the whole test.

@@ -12,7 +12,7 @@ import (
 
 	"distsim/checker/spec"
 	"distsim/faults"
-	"distsim/faults/planfile"
+	"distsim/internal/plan/planfile"
 	"distsim/sim"
 )
 

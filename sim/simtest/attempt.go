@@ -8,8 +8,8 @@ import (
 	"distsim/faults"
 	"distsim/internal/evidence"
 	"distsim/internal/hunt"
-	"distsim/internal/planning/down"
-	"distsim/sim/run"
+	"distsim/internal/plan/down"
+	"distsim/internal/run"
 )
 
 // attempt is a plan to run for a job, and what to say of it beside the report.

@@ -10,11 +10,11 @@ import (
 	"distsim/checker"
 	"distsim/checker/service"
 	"distsim/faults"
+	"distsim/internal/run"
+	"distsim/internal/shrink/reduce"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
-	"distsim/sim/run"
-	"distsim/sim/run/reduce"
 )
 
 // mailer acknowledges a letter at once, and sends it after a delay, which a restart makes it forget.

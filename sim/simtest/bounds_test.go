@@ -10,11 +10,11 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/faults/planfile"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
+	"distsim/internal/plan/planfile"
+	"distsim/internal/report/certify"
+	"distsim/internal/report/triage"
 	"distsim/sim"
-	"distsim/sim/run/certify"
-	"distsim/sim/run/triage"
 )
 
 type lookDue struct{}

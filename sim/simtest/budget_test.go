@@ -7,8 +7,8 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/hunt"
+	"distsim/internal/run"
 	"distsim/sim"
-	"distsim/sim/run"
 )
 
 var midnight = time.Unix(0, sim.WallEpoch)

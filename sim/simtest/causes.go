@@ -5,10 +5,10 @@ import (
 	"sync"
 
 	"distsim/checker"
-	"distsim/internal/failure/cause"
-	"distsim/internal/failure/shrunk"
 	"distsim/internal/hunt"
-	"distsim/sim/run"
+	"distsim/internal/report/cause"
+	"distsim/internal/report/shrunk"
+	"distsim/internal/run"
 )
 
 // A ledger has the reports of a test by cause, for the table that ends its output. Seeds may run in parallel, so nothing in it

@@ -9,11 +9,11 @@ import (
 	"pgregory.net/rapid"
 
 	"distsim/faults"
-	"distsim/faults/planfile"
-	"distsim/faults/shrink"
 	"distsim/internal/hunt"
+	"distsim/internal/plan/planfile"
+	"distsim/internal/run"
+	"distsim/internal/shrink"
 	"distsim/sim"
-	"distsim/sim/run"
 )
 
 // CheckWith is like [Check], for a world that depends on an input, such as the size of the cluster or the operations of

@@ -15,8 +15,8 @@ import (
 
 	"distsim/checker/spec"
 	"distsim/faults"
+	"distsim/internal/run"
 	"distsim/sim"
-	"distsim/sim/run"
 )
 
 // Tests that must fail run in a process of their own, in a module of their own.

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"distsim/internal/failure/shrunk"
-	"distsim/sim/transcript/phrase"
+	"distsim/internal/report/shrunk"
+	"distsim/internal/text/phrase"
 )
 
 // counterexample describes an explained run: the shrunk one, if there is one.

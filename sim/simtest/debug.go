@@ -10,8 +10,8 @@ import (
 	"distsim/internal/child"
 	"distsim/internal/delve"
 	"distsim/internal/guests"
+	"distsim/internal/run"
 	"distsim/sim"
-	"distsim/sim/run"
 )
 
 // debug is the command that stops a plan at a record; "" for record 0.

@@ -10,9 +10,9 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/sweep"
+	"distsim/internal/dev/testlevel"
 	"distsim/internal/text/shell"
-	"distsim/sim/simtest/sweep"
 )
 
 func TestBreakWithoutADebugger(t *testing.T) {

@@ -7,9 +7,9 @@ import (
 
 	"distsim/internal/doubt"
 	"distsim/internal/hunt"
-	"distsim/internal/planning/recovery"
+	"distsim/internal/plan/recovery"
+	"distsim/internal/run"
 	"distsim/sim"
-	"distsim/sim/run"
 )
 
 // Package hunt judges the doubts about a test. This file gives it those that only a runner knows, and runs its sample.

@@ -16,8 +16,8 @@ import (
 	"distsim/checker"
 	"distsim/faults"
 	"distsim/internal/hunt"
+	"distsim/internal/run"
 	"distsim/sim/history"
-	"distsim/sim/run"
 )
 
 // An assertion in the actions of a state machine is no part of a run. So its plan has the bits from which rapid has drawn

@@ -6,12 +6,12 @@ import (
 	"testing"
 
 	"distsim/checker/spec"
+	"distsim/internal/report/triage"
+	"distsim/internal/shrink/reduce"
 	"distsim/sim"
-	"distsim/sim/run/reduce"
-	"distsim/sim/run/triage"
-	"distsim/sim/simtest/internal/fixtures/abd"
-	"distsim/sim/simtest/internal/fixtures/primarybackup"
-	"distsim/sim/simtest/internal/fixtures/vr"
+	"distsim/testdata/protocols/abd"
+	"distsim/testdata/protocols/primarybackup"
+	"distsim/testdata/protocols/vr"
 )
 
 // Fixture returns a protocol of internal/fixtures as a go test with the Standard configuration runs it,

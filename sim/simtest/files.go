@@ -14,12 +14,12 @@ import (
 	"testing"
 
 	"distsim/faults"
-	"distsim/faults/planfile"
-	"distsim/sim/input/escape"
-	"distsim/sim/run"
-	"distsim/sim/run/outline"
-	"distsim/sim/run/page"
-	"distsim/sim/run/triage"
+	"distsim/internal/explain/outline"
+	"distsim/internal/plan/planfile"
+	"distsim/internal/report/page"
+	"distsim/internal/report/triage"
+	"distsim/internal/run"
+	"distsim/internal/text/escape"
 )
 
 // files are what a failed run has left on disk.

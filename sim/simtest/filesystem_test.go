@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/run"
 	"distsim/internal/semantics"
 	"distsim/sim"
-	"distsim/sim/run"
 	"distsim/sim/simtest"
 )
 

@@ -6,10 +6,10 @@ import (
 	"testing"
 	"time"
 
-	"distsim/internal/failure/analysis"
 	"distsim/internal/guests"
-	"distsim/internal/planning/reruns"
-	"distsim/sim/run"
+	"distsim/internal/report/analysis"
+	"distsim/internal/run"
+	"distsim/internal/shrink/reruns"
 )
 
 // guestShrink is the default for shrinking a run with guests, which costs a hundred times more than one without.

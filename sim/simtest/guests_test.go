@@ -9,9 +9,9 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/guests"
+	"distsim/internal/kernel/hosted"
+	"distsim/internal/run"
 	"distsim/sim"
-	"distsim/sim/internal/hosted"
-	"distsim/sim/run"
 )
 
 // standIn is a guest without a process. It costs a second, and makes a system call that is not supported.

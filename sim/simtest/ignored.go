@@ -13,8 +13,8 @@ import (
 	"distsim/internal/doubt"
 	"distsim/internal/guests"
 	"distsim/internal/hunt"
+	"distsim/internal/run"
 	"distsim/sim"
-	"distsim/sim/run"
 )
 
 // Each field of a Config takes effect, or Config.check refuses it, or this file says that it has no effect.

@@ -11,8 +11,8 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/hunt"
+	"distsim/internal/run"
 	"distsim/sim"
-	"distsim/sim/run"
 )
 
 // An input is a value that rapid has drawn for a run. The plan stores it as a parameter, in JSON, so that it replays

@@ -10,11 +10,11 @@ import (
 	"distsim/checker"
 	"distsim/checker/txn"
 	"distsim/faults"
+	"distsim/internal/report/triage"
+	"distsim/internal/run"
+	"distsim/internal/shrink/reduce"
 	"distsim/sim"
 	"distsim/sim/history/ops"
-	"distsim/sim/run"
-	"distsim/sim/run/reduce"
-	"distsim/sim/run/triage"
 	"distsim/sim/simtest"
 )
 

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"distsim/checker"
-	"distsim/internal/checking/misuse"
+	"distsim/internal/check/misuse"
 	"distsim/sim/history"
 )
 

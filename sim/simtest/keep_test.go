@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"distsim/faults"
-	"distsim/faults/planfile"
+	"distsim/internal/plan/planfile"
 )
 
 func TestEditedPlansKeepTheirNames(t *testing.T) {

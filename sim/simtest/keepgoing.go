@@ -11,9 +11,9 @@ import (
 	"text/tabwriter"
 	"time"
 
-	"distsim/internal/failure/cause"
 	"distsim/internal/hunt"
 	"distsim/internal/lazyregexp"
+	"distsim/internal/report/cause"
 )
 
 const causesListed = 20 // in the table of a test

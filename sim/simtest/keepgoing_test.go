@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"distsim/checker"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 	"distsim/sim"
 	"distsim/sim/history"
 )

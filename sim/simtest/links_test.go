@@ -11,7 +11,7 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 )
 
 var (

@@ -7,12 +7,12 @@ import (
 
 	"distsim/checker"
 	"distsim/faults"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
+	"distsim/internal/explain/causes"
+	"distsim/internal/run"
+	"distsim/internal/shrink/reduce"
 	"distsim/sim"
 	"distsim/sim/history/ops"
-	"distsim/sim/run"
-	"distsim/sim/run/causes"
-	"distsim/sim/run/reduce"
 )
 
 // spring answers whoever asks, if it is one of those that do.

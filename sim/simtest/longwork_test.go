@@ -8,11 +8,11 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/dev/semanticstest"
 	"distsim/internal/guests"
+	"distsim/internal/run"
 	"distsim/internal/semantics"
-	"distsim/internal/semantics/semanticstest"
 	"distsim/sim"
-	"distsim/sim/run"
 )
 
 // A drudgery is a world whose client sends many requests to one server.

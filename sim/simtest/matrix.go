@@ -3,17 +3,17 @@ package simtest
 import (
 	"slices"
 
-	"distsim/checker/story"
 	"distsim/faults"
-	"distsim/internal/failure/cause"
+	"distsim/internal/describe/story"
 	"distsim/internal/guests"
 	"distsim/internal/hunt"
-	"distsim/internal/planning/matrix"
-	"distsim/internal/planning/recovery"
-	"distsim/internal/planning/schedule"
+	"distsim/internal/plan/matrix"
+	"distsim/internal/plan/recovery"
+	"distsim/internal/plan/schedule"
+	"distsim/internal/report/cause"
+	"distsim/internal/run"
 	"distsim/internal/semantics"
 	"distsim/sim"
-	"distsim/sim/run"
 )
 
 // matrixOf is the fault matrix that the seed of a plan sees, or nil.

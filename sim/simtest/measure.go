@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"distsim/internal/hunt"
-	"distsim/internal/planning/matrix"
-	"distsim/internal/planning/recovery"
+	"distsim/internal/plan/matrix"
+	"distsim/internal/plan/recovery"
 	"distsim/sim"
 	"distsim/sim/simtest/internal/timescale"
 )

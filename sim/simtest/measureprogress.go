@@ -6,9 +6,9 @@ import (
 	"time"
 
 	guestwords "distsim/internal/guests/words"
+	"distsim/internal/text/phrase"
 	"distsim/sim"
 	"distsim/sim/history"
-	"distsim/sim/transcript/phrase"
 )
 
 // A measureProgress says how far the runs without faults have got. It may take several to find out when the service is ready.

@@ -12,9 +12,9 @@ import (
 	"testing"
 	"unicode/utf8"
 
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/sweep"
+	"distsim/internal/dev/testlevel"
 	"distsim/internal/text/shell"
-	"distsim/sim/simtest/sweep"
 )
 
 // TestSweepFromAnotherModule follows docs/tutorial.md: a module of its own takes the

@@ -7,10 +7,10 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/dev/testlevel"
 	"distsim/internal/guests"
-	"distsim/internal/testlevel"
+	"distsim/internal/kernel/hosted"
 	"distsim/sim"
-	"distsim/sim/internal/hosted"
 )
 
 // script is a guest that an interpreter runs, and that has a bug which shows in some incarnations.

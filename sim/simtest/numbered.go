@@ -9,7 +9,7 @@ import (
 	"path/filepath"
 
 	"distsim/faults"
-	"distsim/faults/planfile"
+	"distsim/internal/plan/planfile"
 )
 
 // In CI the saved plan is usually lost, so the log of a failure has a command that needs no file.

@@ -5,11 +5,11 @@ import (
 	"testing"
 
 	"distsim/faults"
-	"distsim/internal/failure/shrunk"
 	"distsim/internal/hunt"
-	"distsim/sim/input/escape"
-	"distsim/sim/input/limited"
-	"distsim/sim/run"
+	"distsim/internal/report/shrunk"
+	"distsim/internal/run"
+	"distsim/internal/text/escape"
+	"distsim/internal/text/limited"
 )
 
 // original reads the plan that the plan in a file was shrunk from; "" if there is none. One that cannot be

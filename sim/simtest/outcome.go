@@ -6,19 +6,19 @@ import (
 	"slices"
 
 	"distsim/checker"
-	"distsim/checker/story"
 	"distsim/faults"
 	"distsim/internal/advice"
+	"distsim/internal/describe/story"
 	"distsim/internal/doubt"
 	"distsim/internal/evidence"
-	"distsim/internal/failure/cause"
+	"distsim/internal/explain/account"
 	"distsim/internal/guests"
 	"distsim/internal/hunt"
+	"distsim/internal/report/cause"
+	"distsim/internal/run"
+	"distsim/internal/text/phrase"
 	"distsim/sim"
 	"distsim/sim/history"
-	"distsim/sim/run"
-	"distsim/sim/run/account"
-	"distsim/sim/transcript/phrase"
 )
 
 // Outcome is the result of one run.

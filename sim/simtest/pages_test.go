@@ -13,7 +13,7 @@ func TestCodeOfThePages(t *testing.T) {
 	code := ""
 	for _, path := range []string{"../examples/example_test.go", "../examples/property_test.go", "../examples/scenario_example_test.go", "../examples/manual_example_test.go", "doc.go",
 		"../examples/register/register_test.go", "../../scenarios/examples/raft_test.go",
-		"../../scenarios/examples/commit_test.go", "../../scenarios/examples/lock_test.go", "../../cmd/simctl/page/own_test.go",
+		"../../scenarios/examples/commit_test.go", "../../scenarios/examples/lock_test.go", "../../cmd/simctl/internal/page/own_test.go",
 		"../../testdata/guide/store_test.go", "../../testdata/guesttutorial/kvd_test.go", "../../testdata/guestservices/payments_test.go",
 		"../../testdata/guestservices/locks_test.go", "../../testdata/guestpostgres/shop_test.go", "../../testdata/guestpython/tickets_test.go"} {
 		text, err := os.ReadFile(path)

@@ -8,7 +8,7 @@ import (
 	"pgregory.net/rapid"
 
 	"distsim/checker"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 	"distsim/sim"
 	"distsim/sim/history"
 )

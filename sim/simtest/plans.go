@@ -11,9 +11,9 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/guests"
-	"distsim/internal/planning/faultkind"
+	"distsim/internal/plan/faultkind"
+	"distsim/internal/run"
 	"distsim/sim"
-	"distsim/sim/run"
 	"distsim/sim/simtest/internal/timescale"
 )
 

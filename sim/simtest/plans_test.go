@@ -10,7 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"distsim/faults"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 	"distsim/sim"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/sim/input/escape"
+	"distsim/internal/text/escape"
 )
 
 // All messages of this package go through these functions. Messages repeat texts from plans and from the

@@ -14,8 +14,8 @@ import (
 
 	"distsim/checker/spec"
 	"distsim/faults"
-	"distsim/faults/planfile"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
+	"distsim/internal/plan/planfile"
 	"distsim/sim"
 	"distsim/sim/history"
 

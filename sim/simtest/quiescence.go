@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/sim/run"
+	"distsim/internal/run"
 )
 
 // stated is what Config.AtRest states, or nil. A server that has restarted shows its work within a timeout; 0:

@@ -8,11 +8,11 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/dev/testlevel"
 	"distsim/internal/doubt"
-	"distsim/internal/planning/down"
-	"distsim/internal/testlevel"
+	"distsim/internal/plan/down"
+	"distsim/internal/run"
 	"distsim/sim"
-	"distsim/sim/run"
 )
 
 func declared(v *sim.View, recovering bool) { v.Recovering(recovering) }

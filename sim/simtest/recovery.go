@@ -11,11 +11,11 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/faults/planfile"
 	"distsim/internal/advice"
 	"distsim/internal/guests"
 	"distsim/internal/kernel/startup"
-	"distsim/internal/planning/recovery"
+	"distsim/internal/plan/planfile"
+	"distsim/internal/plan/recovery"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/simtest/internal/timescale"

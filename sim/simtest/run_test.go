@@ -12,8 +12,8 @@ import (
 	"distsim/checker"
 	"distsim/checker/spec"
 	"distsim/faults"
-	"distsim/internal/failure/shrunk"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
+	"distsim/internal/report/shrunk"
 	"distsim/sim"
 	"distsim/sim/history"
 )

@@ -9,16 +9,16 @@ import (
 	"testing"
 
 	"distsim/faults"
-	"distsim/faults/planfile"
-	"distsim/internal/failure/cause"
 	"distsim/internal/guests"
 	"distsim/internal/hunt"
+	"distsim/internal/plan/planfile"
+	"distsim/internal/report/cause"
+	"distsim/internal/run"
+	"distsim/internal/text/escape"
+	"distsim/internal/text/limited"
 	"distsim/internal/text/numbered"
 	"distsim/sim"
 	"distsim/sim/history/ops"
-	"distsim/sim/input/escape"
-	"distsim/sim/input/limited"
-	"distsim/sim/run"
 )
 
 // savedPlan runs the plan of an earlier failure as a subtest.

@@ -4,12 +4,12 @@ import (
 	"slices"
 
 	"distsim/faults"
-	"distsim/internal/planning/recovery"
-	"distsim/internal/planning/rounds"
-	"distsim/internal/planning/schedule"
+	"distsim/internal/plan/recovery"
+	"distsim/internal/plan/rounds"
+	"distsim/internal/plan/schedule"
+	"distsim/internal/run"
 	"distsim/internal/semantics"
 	"distsim/sim"
-	"distsim/sim/run"
 	"distsim/sim/simtest/internal/timescale"
 )
 

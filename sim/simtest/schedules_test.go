@@ -7,7 +7,7 @@ import (
 	"distsim/checker"
 	"distsim/sim"
 	"distsim/sim/history"
-	"distsim/sim/simtest/internal/fixtures/paxos"
+	"distsim/testdata/protocols/paxos"
 )
 
 func init() {

@@ -10,13 +10,13 @@ import (
 	"pgregory.net/rapid"
 
 	"distsim/faults"
-	"distsim/internal/failure/analysis"
-	"distsim/internal/failure/cause"
 	"distsim/internal/hunt"
+	"distsim/internal/report/analysis"
+	"distsim/internal/report/cause"
+	"distsim/internal/report/triage"
+	"distsim/internal/run"
+	"distsim/internal/shrink/reduce"
 	"distsim/sim"
-	"distsim/sim/run"
-	"distsim/sim/run/reduce"
-	"distsim/sim/run/triage"
 )
 
 // search is the state of a test whose cases rapid generates.

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/dev/semanticstest"
 	"distsim/internal/semantics"
-	"distsim/internal/semantics/semanticstest"
 	"distsim/sim"
 	"distsim/sim/history/ops"
 )

@@ -7,9 +7,9 @@ import (
 
 	"distsim/checker"
 	"distsim/faults"
-	"distsim/sim/run"
-	"distsim/sim/run/reduce"
-	"distsim/sim/run/remote"
+	"distsim/internal/hunt/remote"
+	"distsim/internal/run"
+	"distsim/internal/shrink/reduce"
 )
 
 // served answers simctl, if that has started this test binary, and reports whether it has:

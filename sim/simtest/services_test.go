@@ -7,7 +7,7 @@ import (
 	"os"
 	"testing"
 
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 )
 
 // docs/guests.md hunts these failures, and shows their seeds. Their worlds have audits, named servers and clients that crash.

@@ -12,8 +12,8 @@ import (
 	"testing"
 	"time"
 
-	"distsim/internal/failure/cause"
 	"distsim/internal/hunt"
+	"distsim/internal/report/cause"
 )
 
 const (

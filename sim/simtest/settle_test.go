@@ -10,11 +10,11 @@ import (
 
 	"distsim/checker"
 	"distsim/faults"
-	"distsim/faults/planfile"
+	"distsim/internal/plan/planfile"
+	"distsim/internal/run"
+	"distsim/internal/shrink/reduce"
 	"distsim/sim"
 	"distsim/sim/history/ops"
-	"distsim/sim/run"
-	"distsim/sim/run/reduce"
 )
 
 // settling is audited with the default wait for late effects.

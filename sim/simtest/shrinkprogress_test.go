@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/faults/shrink"
+	"distsim/internal/shrink"
 )
 
 func TestLongSearchSpeaksOnceAMinute(t *testing.T) {

@@ -12,18 +12,18 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/faults/planfile"
 	"distsim/internal/delve"
-	"distsim/internal/failure/analysis"
-	"distsim/internal/failure/shrunk"
+	"distsim/internal/explain/account"
+	"distsim/internal/explain/causes"
+	"distsim/internal/explain/outline"
 	"distsim/internal/lazyregexp"
+	"distsim/internal/plan/planfile"
+	"distsim/internal/report/analysis"
+	"distsim/internal/report/shrunk"
+	"distsim/internal/report/triage"
+	"distsim/internal/run"
+	"distsim/internal/shrink/reduce"
 	"distsim/sim"
-	"distsim/sim/run"
-	"distsim/sim/run/account"
-	"distsim/sim/run/causes"
-	"distsim/sim/run/outline"
-	"distsim/sim/run/reduce"
-	"distsim/sim/run/triage"
 )
 
 const (

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"distsim/checker"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 	"distsim/sim"
 	"distsim/sim/history"
 )

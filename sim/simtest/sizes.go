@@ -6,8 +6,8 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/kernel/startup"
+	"distsim/internal/run"
 	"distsim/sim"
-	"distsim/sim/run"
 )
 
 // serversParam is the size of a kit's cluster in a plan.

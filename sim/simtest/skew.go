@@ -6,8 +6,8 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/advice"
+	"distsim/internal/run"
 	"distsim/sim"
-	"distsim/sim/run"
 )
 
 // WithClockSkew returns the Config with skewed clocks on all servers and clients. Each clock runs fast or slow by up to

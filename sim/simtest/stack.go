@@ -55,5 +55,5 @@ func trimStack(stack string) []string {
 
 func callers() []string {
 	return []string{self.Prefix + "sim.(*World).step(", self.Prefix + "sim.(*World).watchedStep(", self.Prefix + "sim.(*machine).struckStep(",
-		self.Prefix + "sim.(*Proc).body(", self.Prefix + "sim/simtest.Config.askCheck(", self.Prefix + "sim/simtest.Config.build.", self.Prefix + "sim/run.(*Trial)."}
+		self.Prefix + "sim.(*Proc).body(", self.Prefix + "sim/simtest.Config.askCheck(", self.Prefix + "sim/simtest.Config.build.", self.Prefix + "internal/run.(*Trial)."}
 }

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"distsim/internal/guests/stacks"
-	"distsim/sim/run"
+	"distsim/internal/run"
 )
 
 func dump(goroutine, frames int) string {

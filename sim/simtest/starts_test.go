@@ -6,8 +6,8 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/guests"
+	"distsim/internal/kernel/hosted"
 	"distsim/sim"
-	"distsim/sim/internal/hosted"
 )
 
 // costlyFailure is a guest without a process, which fails at each boot. A boot costs a second.

@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"distsim/internal/advice"
-	"distsim/internal/failure/cause"
 	"distsim/internal/guests"
 	"distsim/internal/hunt"
+	"distsim/internal/report/cause"
 )
 
 const progressEvery = 15 * time.Second // of wall time

@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"distsim/checker"
+	"distsim/internal/run"
 	"distsim/sim"
-	"distsim/sim/run"
 )
 
 // The trial has no system, so a second run would panic.

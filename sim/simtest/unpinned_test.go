@@ -7,12 +7,12 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/faults/planfile"
+	"distsim/internal/plan/planfile"
+	"distsim/internal/report/certify"
+	"distsim/internal/report/triage"
+	"distsim/internal/run"
+	"distsim/internal/shrink/reduce"
 	"distsim/sim"
-	"distsim/sim/run"
-	"distsim/sim/run/certify"
-	"distsim/sim/run/reduce"
-	"distsim/sim/run/triage"
 )
 
 // fileCounter counts requests in a file. Without syncs, a crash takes the count back.

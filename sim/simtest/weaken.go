@@ -11,9 +11,9 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/hunt"
+	"distsim/internal/hunt/weaken"
+	"distsim/internal/run"
 	"distsim/sim"
-	"distsim/sim/run"
-	"distsim/sim/run/weaken"
 )
 
 // Weakening is an assumption of your protocol for [Weaken] to remove, in addition to the built-in ones

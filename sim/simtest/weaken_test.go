@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/hunt/weaken"
+	"distsim/internal/run"
 	"distsim/sim"
-	"distsim/sim/run"
-	"distsim/sim/run/weaken"
 )
 
 // pingers ask a server ten times; impatient ones do not bear to wait for an answer in vain.

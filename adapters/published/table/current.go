@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"distsim/adapters/published"
-	"distsim/internal/failure/cause"
+	"distsim/internal/report/cause"
 )
 
 // surveyAll hunts the current releases. After Ctrl-C it prints how far it has come.

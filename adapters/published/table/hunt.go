@@ -14,8 +14,8 @@ import (
 
 	"distsim/adapters/published"
 	"distsim/faults"
-	"distsim/faults/planfile"
 	"distsim/internal/child"
+	"distsim/internal/plan/planfile"
 )
 
 // A hunter runs the tests of hunt_test.go, one at a time.

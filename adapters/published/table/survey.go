@@ -13,7 +13,7 @@ import (
 	"text/tabwriter"
 	"time"
 
-	"distsim/internal/failure/cause"
+	"distsim/internal/report/cause"
 )
 
 // A survey is what the hunt of a current release has covered so far.

@@ -9,8 +9,8 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/guests"
+	"distsim/internal/run"
 	"distsim/scenarios"
-	"distsim/sim/run"
 )
 
 // startRecords is about as long as a few native programs take to load their libraries and modules.

@@ -2,7 +2,7 @@ package cli
 
 import (
 	"distsim/cmd/simctl/internal/failure"
-	"distsim/sim/transcript/compare"
+	"distsim/internal/describe/compare"
 )
 
 // showAgainst prints where the run without the bug diverges, or says that it does not.

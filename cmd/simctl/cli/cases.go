@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"strings"
 
-	"distsim/cmd/simctl/internal/files"
 	"distsim/cmd/simctl/internal/subject"
+	"distsim/internal/files"
+	"distsim/internal/text/phrase"
 	"distsim/scenarios"
-	"distsim/sim/transcript/phrase"
 )
 
 // cases goes through a scenario's Cases and prints its table.

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 )
 
 // The same passing plan is certified or not, depending only on the counts that it records.

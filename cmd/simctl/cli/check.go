@@ -17,8 +17,8 @@ import (
 	"distsim/checker/recorded"
 	"distsim/checker/txn"
 	"distsim/cmd/simctl/internal/failure"
-	"distsim/cmd/simctl/internal/files"
 	"distsim/internal/doubt"
+	"distsim/internal/files"
 )
 
 // checkFlags are what a user says about recorded histories.

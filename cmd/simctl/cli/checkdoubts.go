@@ -3,7 +3,7 @@ package cli
 import (
 	"distsim/checker"
 	"distsim/checker/recorded"
-	"distsim/internal/checking/witness"
+	"distsim/internal/check/witness"
 	"distsim/internal/doubt"
 )
 

@@ -6,9 +6,9 @@ import (
 	"strconv"
 
 	"distsim/checker"
-	"distsim/cmd/simctl/internal/files"
+	"distsim/internal/files"
+	"distsim/internal/report/page"
 	"distsim/sim/history/ops"
-	"distsim/sim/run/page"
 )
 
 // saveAnomaly writes the page of a verdict; to nil, nothing.

@@ -6,8 +6,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"distsim/checker/story"
-	"distsim/sim/transcript/compare"
+	"distsim/internal/describe/compare"
+	"distsim/internal/describe/story"
 )
 
 func (a *app) diff() *cobra.Command {

@@ -5,13 +5,13 @@ import (
 	"fmt"
 	"time"
 
-	"distsim/cmd/simctl/export"
+	"distsim/cmd/simctl/internal/export"
 	"distsim/cmd/simctl/internal/subject"
 	"distsim/faults"
+	"distsim/internal/describe/compare"
+	"distsim/internal/describe/portable"
+	"distsim/internal/run"
 	"distsim/scenarios"
-	"distsim/sim/run"
-	"distsim/sim/transcript/compare"
-	"distsim/sim/transcript/portable"
 )
 
 // side is one of two runs that are compared.

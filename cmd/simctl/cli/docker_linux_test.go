@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"distsim/internal/dev/reporttest"
-	"distsim/internal/guests/oci/ocitest"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
+	"distsim/testdata/generators/ocitest"
 )
 
 // withCompose is a project with that file, a server that logs and echoes one line, and a client that sends its arguments and fails.

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"distsim/faults/planfile"
+	"distsim/internal/plan/planfile"
 	"distsim/scenarios"
 	"distsim/sim"
 	"distsim/sim/history"

@@ -9,7 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"distsim/cmd/simctl/exercise"
+	"distsim/cmd/simctl/internal/exercise"
 	"distsim/cmd/simctl/internal/lab"
 	"distsim/scenarios"
 )

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/sim/simtest/sweep"
+	"distsim/internal/dev/sweep"
 )
 
 // A student begins in a new folder, and gets one hint after the other there.
@@ -67,7 +67,7 @@ func TestSweepExerciseSolved(t *testing.T) {
 	if r := in.run("exercise", "check", in.dir); r.code != 2 || !strings.Contains(r.stderr, "does not compile") {
 		t.Errorf("no code: exit %d\n%s%s", r.code, r.stdout, r.stderr)
 	}
-	solution, err := os.ReadFile("../exercise/testdata/echo/solution/server.go")
+	solution, err := os.ReadFile("../internal/exercise/testdata/echo/solution/server.go")
 	if err != nil {
 		t.Fatal(err)
 	}

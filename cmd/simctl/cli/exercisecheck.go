@@ -9,9 +9,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"distsim/cmd/simctl/exercise"
+	"distsim/cmd/simctl/internal/exercise"
 	"distsim/cmd/simctl/internal/lab"
-	"distsim/cmd/simctl/internal/sources"
+	"distsim/internal/sources"
 )
 
 // gradeOptions are the flags of exercise check.

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/faults/planfile"
+	"distsim/internal/plan/planfile"
 )
 
 func TestReplayPrintsTheTraceOnlyIfAsked(t *testing.T) {

@@ -9,18 +9,18 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"distsim/cmd/simctl/export"
+	"distsim/cmd/simctl/internal/export"
 	"distsim/cmd/simctl/internal/failure"
-	"distsim/cmd/simctl/internal/files"
 	"distsim/cmd/simctl/internal/subject"
-	"distsim/faults/shrink"
-	"distsim/internal/failure/shrunk"
+	"distsim/internal/describe/nodenames"
+	"distsim/internal/explain/causes"
+	"distsim/internal/explain/outline"
+	"distsim/internal/files"
 	"distsim/internal/guests/guesttrace"
-	"distsim/internal/trace/nodenames"
-	"distsim/sim/run"
-	"distsim/sim/run/causes"
-	"distsim/sim/run/outline"
-	"distsim/sim/transcript/phrase"
+	"distsim/internal/report/shrunk"
+	"distsim/internal/run"
+	"distsim/internal/shrink"
+	"distsim/internal/text/phrase"
 )
 
 // explainFlags are what a user says about an explanation.

@@ -9,10 +9,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"distsim/cmd/simctl/export"
+	"distsim/cmd/simctl/internal/export"
 	"distsim/cmd/simctl/internal/failure"
-	"distsim/cmd/simctl/internal/files"
 	"distsim/cmd/simctl/internal/subject"
+	"distsim/internal/files"
 	"distsim/scenarios"
 	"distsim/sim/history/ops"
 )

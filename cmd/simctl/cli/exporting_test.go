@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/cmd/simctl/export"
-	"distsim/internal/testlevel"
-	"distsim/sim/transcript/portable"
+	"distsim/cmd/simctl/internal/export"
+	"distsim/internal/describe/portable"
+	"distsim/internal/dev/testlevel"
 )
 
 // Whatever the verdict, an export that is written is a success.
@@ -79,7 +79,7 @@ func TestExportOfAGoTest(t *testing.T) {
 	if testing.Short() {
 		t.Skip("compiles a test binary")
 	}
-	const test = "distsim/sim/run/remote/endtoend.TestRegister"
+	const test = "distsim/internal/hunt/remote/endtoend.TestRegister"
 	r := inModule(t, "").run("export", "--test", test, "--seed", "3", "--format", "jsonl")
 	run, err := portable.Read(strings.NewReader(r.stdout))
 	if r.code != 0 || err != nil {

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
+	"distsim/internal/dev/testlevel"
 	"distsim/internal/self"
-	"distsim/internal/testlevel"
 )
 
 var exampleLine = regexp.MustCompile(`(?m)^  simctl (\S+(?: \S+)*)`)

@@ -10,18 +10,18 @@ import (
 	"testing"
 
 	"distsim/faults"
-	"distsim/faults/planfile"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/sweep"
+	"distsim/internal/dev/testlevel"
+	"distsim/internal/plan/planfile"
 	"distsim/scenarios"
 	"distsim/sim/simtest"
-	"distsim/sim/simtest/sweep"
 )
 
 // inModule runs the real simctl in a folder of this module, where go test finds packages.
 func inModule(t *testing.T, folder string) *invocation {
 	testlevel.Costly(t)
-	testlevel.Reads(t, "../../../sim/run/*/*_test.go") // the systems that --test names
-	testlevel.Reads(t, "../../../sim/run/remote/endtoend/*_test.go")
+	testlevel.Reads(t, "../../../internal/run/*/*_test.go") // the systems that --test names
+	testlevel.Reads(t, "../../../internal/hunt/remote/endtoend/*_test.go")
 	return &invocation{t: t, dir: filepath.Join("..", "..", "..", folder), real: true, env: []string{linkOnce()}}
 }
 
@@ -31,7 +31,7 @@ func TestSystemOfAGoTest(t *testing.T) {
 		t.Skip("compiles a test binary")
 	}
 	out := t.TempDir()
-	const name = "go-test/distsim/sim/run/remote/endtoend.TestRegister"
+	const name = "go-test/distsim/internal/hunt/remote/endtoend.TestRegister"
 	hunt := inModule(t, "sim").run("hunt", "--test", "./run/remote/endtoend.TestRegister", "--seeds", "1-200", "--out", out, "-j", "2", "--no-explain")
 	if hunt.code != 1 || !strings.Contains(hunt.stdout, name+": FAIL, seed ") || !strings.Contains(hunt.stdout, "linearizable") {
 		t.Fatalf("hunt: exit %d\n%s%s", hunt.code, hunt.stdout, hunt.stderr)
@@ -80,7 +80,7 @@ func TestOperationsOfAGoTestAreDescribedAsInGoTest(t *testing.T) {
 		"TestLock":   "audit acquire(l1, wait 20ms) does not get the lock within 20ms", // no finding names it
 		"TestOrders": `audit effects(charge) does not list "o2"`,
 	} {
-		r := inModule(t, "").run("run", "--test", "distsim/sim/run/remote/endtoend."+test, "--seed", "97")
+		r := inModule(t, "").run("run", "--test", "distsim/internal/hunt/remote/endtoend."+test, "--seed", "97")
 		if r.code != 1 || !strings.Contains(r.stdout, want) {
 			t.Errorf("%s: exit %d, want 1 and %q\n%s%s", test, r.code, want, r.stdout, r.stderr)
 		}
@@ -90,7 +90,7 @@ func TestOperationsOfAGoTestAreDescribedAsInGoTest(t *testing.T) {
 // What a test has to say of a run reaches simctl, and so does what is wrong with a plan.
 func TestSweepGoTestThatObjects(t *testing.T) {
 	sweep.Only(t)
-	const test = "distsim/sim/run/remote/endtoend.TestRegister"
+	const test = "distsim/internal/hunt/remote/endtoend.TestRegister"
 	plan := filepath.Join(t.TempDir(), "p.yaml")
 	write := func(text string) {
 		if err := os.WriteFile(plan, []byte("version: 1\nscenario: go-test/"+test+"\nseed: 1\n"+text), 0o644); err != nil {
@@ -106,7 +106,7 @@ func TestSweepGoTestThatObjects(t *testing.T) {
 	if r := inModule(t, "").run("hunt", "--test", test, "--seed", "98"); r.code != 2 || !strings.Contains(r.stderr, "stopped while building the world for seed 98") {
 		t.Errorf("a test that ends itself while it builds the world: exit %d\n%s%s", r.code, r.stdout, r.stderr)
 	}
-	if r := inModule(t, "").run("run", "--test", "distsim/sim/run/remote/endtoend.FuzzRegister"); r.code != 0 || !strings.Contains(r.stdout, "8 operations (all ok)") {
+	if r := inModule(t, "").run("run", "--test", "distsim/internal/hunt/remote/endtoend.FuzzRegister"); r.code != 0 || !strings.Contains(r.stdout, "8 operations (all ok)") {
 		t.Errorf("a fuzz target: exit %d\n%s%s", r.code, r.stdout, r.stderr)
 	}
 	write("faults:\n  - crash: {target: n7}\n    at: 1ms\n")
@@ -114,9 +114,9 @@ func TestSweepGoTestThatObjects(t *testing.T) {
 		t.Errorf("a plan with a wrong node: exit %d\n%s%s", r.code, r.stdout, r.stderr)
 	}
 	for args, want := range map[string]string{
-		"run --test distsim/sim/run/remote.TestNone":   "distsim/sim/run/remote has no test TestNone",
-		"run --test nowhere":                           "is not a test name",
-		"run raft --test distsim/sim/run.TestRevision": "leave one out",
+		"run --test distsim/internal/hunt/remote.TestNone": "distsim/internal/hunt/remote has no test TestNone",
+		"run --test nowhere": "is not a test name",
+		"run raft --test distsim/internal/run.TestRevision": "leave one out",
 	} {
 		if r := inModule(t, "").run(strings.Fields(args)...); r.code != 2 || !strings.Contains(r.stderr, want) {
 			t.Errorf("%s: exit %d, want 2 and %q\n%s", args, r.code, want, r.stderr)

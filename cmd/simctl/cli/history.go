@@ -6,8 +6,8 @@ import (
 
 	"distsim/checker/levels"
 	"distsim/checker/recorded"
-	"distsim/cmd/simctl/internal/files"
 	"distsim/cmd/simctl/internal/subject"
+	"distsim/internal/files"
 	"distsim/scenarios"
 	"distsim/sim/history"
 )

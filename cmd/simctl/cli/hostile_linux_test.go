@@ -11,7 +11,7 @@ import (
 	"testing"
 	"unicode/utf8"
 
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 )
 
 // hostile clears the screen, reverses the text, and tries to start a line of its own.

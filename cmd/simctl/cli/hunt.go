@@ -16,9 +16,9 @@ import (
 	"github.com/spf13/pflag"
 
 	"distsim/cmd/simctl/internal/failure"
-	"distsim/cmd/simctl/internal/files"
 	"distsim/cmd/simctl/internal/subject"
 	"distsim/internal/doubt"
+	"distsim/internal/files"
 	"distsim/internal/hunt"
 	"distsim/internal/text/shell"
 	"distsim/scenarios"

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 )
 
 var wall = regexp.MustCompile(`"wall_ns": \d+`)

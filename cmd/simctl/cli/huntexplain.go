@@ -8,10 +8,10 @@ import (
 	"distsim/cmd/simctl/internal/failure"
 	"distsim/cmd/simctl/internal/subject"
 	"distsim/faults"
+	"distsim/internal/explain/outline"
+	"distsim/internal/run"
+	"distsim/internal/shrink/reduce"
 	"distsim/scenarios"
-	"distsim/sim/run"
-	"distsim/sim/run/outline"
-	"distsim/sim/run/reduce"
 )
 
 // firstBudget is the trace records that shrinking the first failure may simulate: about 3 CPU-seconds, as in go test.

@@ -13,9 +13,9 @@ import (
 	"distsim/cmd/simctl/internal/failure"
 	"distsim/cmd/simctl/internal/stress/gotest"
 	"distsim/cmd/simctl/internal/subject"
+	"distsim/internal/explain/outline"
+	"distsim/internal/text/escape"
 	"distsim/scenarios"
-	"distsim/sim/input/escape"
-	"distsim/sim/run/outline"
 )
 
 // writeJUnit carries out --junit. The hunt is one test case, and each cause of failures is another.

@@ -7,9 +7,9 @@ import (
 	"os"
 	"path/filepath"
 
-	"distsim/cmd/simctl/internal/files"
-	"distsim/internal/failure/cause"
+	"distsim/internal/files"
 	"distsim/internal/hunt"
+	"distsim/internal/report/cause"
 	"distsim/scenarios"
 )
 

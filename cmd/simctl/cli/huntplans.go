@@ -8,10 +8,10 @@ import (
 	"strings"
 
 	"distsim/cmd/simctl/internal/failure"
-	"distsim/cmd/simctl/internal/files"
 	"distsim/cmd/simctl/internal/subject"
-	"distsim/internal/failure/cause"
+	"distsim/internal/files"
 	"distsim/internal/hunt"
+	"distsim/internal/report/cause"
 	"distsim/scenarios"
 )
 

@@ -6,15 +6,15 @@ import (
 	"strings"
 
 	"distsim/cmd/simctl/internal/failure"
-	"distsim/cmd/simctl/internal/files"
 	"distsim/internal/advice"
-	"distsim/internal/checking/witness"
+	"distsim/internal/check/witness"
 	"distsim/internal/doubt"
-	"distsim/internal/failure/cause"
-	"distsim/internal/failure/shrunk"
+	"distsim/internal/files"
 	"distsim/internal/hunt"
+	"distsim/internal/report/cause"
+	"distsim/internal/report/shrunk"
+	"distsim/internal/text/phrase"
 	"distsim/scenarios"
-	"distsim/sim/transcript/phrase"
 )
 
 // showHunt prints the failures of a hunt, statistics, and what to do next.

@@ -9,8 +9,8 @@ import (
 	"syscall"
 	"testing"
 
-	"distsim/internal/guests/oci/ocitest"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
+	"distsim/testdata/generators/ocitest"
 )
 
 // withImages is a project whose folder "images" has the image app, with a shell and further layers, and the image plain without those.

@@ -5,8 +5,8 @@ import (
 
 	"distsim/checker"
 	"distsim/checker/recorded"
-	"distsim/checker/story"
 	"distsim/checker/txn"
+	"distsim/internal/describe/story"
 )
 
 // checkIsolation checks transactions at an isolation level, or finds the strongest that hold.

@@ -8,9 +8,9 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/internal/checking/witness"
+	"distsim/internal/check/witness"
 	"distsim/internal/doubt"
-	"distsim/sim/run/account"
+	"distsim/internal/explain/account"
 )
 
 // The documents of --json, spelled out: a renamed or added field breaks these.

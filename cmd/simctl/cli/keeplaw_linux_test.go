@@ -12,8 +12,8 @@ import (
 	"github.com/spf13/pflag"
 
 	"distsim/cmd/simctl/cli"
-	"distsim/cmd/simctl/export"
-	"distsim/internal/testlevel"
+	"distsim/cmd/simctl/internal/export"
+	"distsim/internal/dev/testlevel"
 )
 
 // This file is a law: no output flag of any command replaces an input, a foreign file or an edited plan.

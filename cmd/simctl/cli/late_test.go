@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/checker/story"
+	"distsim/internal/describe/story"
 	"distsim/internal/evidence"
 	"distsim/scenarios"
 	"distsim/sim/history"

@@ -12,8 +12,8 @@ import (
 	"github.com/spf13/cobra"
 	"golang.org/x/term"
 
-	"distsim/cmd/simctl/internal/files"
-	"distsim/cmd/simctl/lesson"
+	"distsim/cmd/simctl/internal/lesson"
+	"distsim/internal/files"
 	"distsim/scenarios"
 )
 

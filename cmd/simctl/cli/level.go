@@ -9,7 +9,7 @@ import (
 	"distsim/checker/levels"
 	"distsim/checker/recorded"
 	"distsim/checker/txn"
-	"distsim/internal/checking/witness"
+	"distsim/internal/check/witness"
 	"distsim/sim/history"
 )
 

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/internal/testlevel"
-	"distsim/sim/simtest/sweep"
+	"distsim/internal/dev/sweep"
+	"distsim/internal/dev/testlevel"
 )
 
 // capped runs a shell command, in which simctl is the real one, with 4 GB of address space.

@@ -5,9 +5,9 @@ import (
 	"strings"
 	"time"
 
+	"distsim/internal/describe/transcript"
+	"distsim/internal/text/phrase"
 	"distsim/scenarios"
-	"distsim/sim/transcript"
-	"distsim/sim/transcript/phrase"
 )
 
 // livenessFacts describe the liveness check of a run, if it had one.

@@ -17,10 +17,10 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"distsim/cmd/simctl/internal/files"
 	"distsim/cmd/simctl/internal/maelstrom"
 	"distsim/cmd/simctl/internal/maelstrom/program"
 	"distsim/cmd/simctl/internal/subject"
+	"distsim/internal/files"
 	"distsim/internal/text/shell"
 	"distsim/scenarios"
 )

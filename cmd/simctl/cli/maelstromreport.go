@@ -11,15 +11,15 @@ import (
 	"time"
 
 	"distsim/cmd/simctl/internal/failure"
-	"distsim/cmd/simctl/internal/files"
 	"distsim/cmd/simctl/internal/maelstrom"
 	"distsim/cmd/simctl/internal/maelstrom/program"
 	"distsim/internal/doubt"
+	"distsim/internal/files"
 	"distsim/internal/guests/guesttrace"
 	"distsim/internal/hunt"
+	"distsim/internal/shrink/reduce"
 	"distsim/scenarios"
 	"distsim/sim"
-	"distsim/sim/run/reduce"
 )
 
 // maelstromReport is what simctl maelstrom test --json prints.

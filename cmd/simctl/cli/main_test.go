@@ -17,9 +17,9 @@ import (
 
 	"distsim/cmd/simctl/cli"
 	"distsim/internal/dev/buildtest"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/sweep"
+	"distsim/internal/dev/testlevel"
 	"distsim/scenarios"
-	"distsim/sim/simtest/sweep"
 )
 
 var update = flag.Bool("update", false, "rewrite the golden files")

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/internal/planning/matrix"
+	"distsim/internal/plan/matrix"
 	"distsim/scenarios"
 )
 

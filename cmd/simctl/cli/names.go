@@ -6,8 +6,8 @@ import (
 	"regexp"
 	"runtime/debug"
 
-	"distsim/cmd/simctl/internal/sources"
 	"distsim/internal/self"
+	"distsim/internal/sources"
 	"distsim/internal/text/shell"
 )
 

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"distsim/cmd/simctl/internal/subject"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 	"distsim/scenarios"
 )
 

@@ -8,8 +8,8 @@ import (
 	"testing"
 
 	"distsim/checker"
-	"distsim/faults/planfile"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
+	"distsim/internal/plan/planfile"
 	"distsim/scenarios"
 	"distsim/sim"
 )

@@ -3,9 +3,9 @@ package cli
 import (
 	"testing"
 
+	"distsim/internal/explain/causes"
+	"distsim/internal/run"
 	"distsim/sim"
-	"distsim/sim/run"
-	"distsim/sim/run/causes"
 )
 
 // Shrinking has not removed a fault that the run never reaches.

@@ -14,8 +14,8 @@ import (
 	"syscall"
 	"testing"
 
-	"distsim/internal/testlevel"
-	"distsim/sim/simtest/sweep"
+	"distsim/internal/dev/sweep"
+	"distsim/internal/dev/testlevel"
 )
 
 // signalWhileCompiling sends a signal to simctl alone, while a compiler that never ends is running. It returns the

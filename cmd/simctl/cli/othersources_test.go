@@ -12,8 +12,8 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/internal/testlevel"
-	"distsim/sim/simtest/sweep"
+	"distsim/internal/dev/sweep"
+	"distsim/internal/dev/testlevel"
 )
 
 // project is a git repository with a module in a subfolder, which finds distsim by a relative path.

@@ -4,8 +4,8 @@ import (
 	"fmt"
 
 	"distsim/cmd/simctl/internal/failure"
-	"distsim/cmd/simctl/internal/files"
-	"distsim/internal/failure/cause"
+	"distsim/internal/files"
+	"distsim/internal/report/cause"
 	"distsim/scenarios"
 )
 

@@ -3,7 +3,7 @@ package cli
 import (
 	"bytes"
 
-	"distsim/cmd/simctl/internal/files"
+	"distsim/internal/files"
 	"distsim/internal/lazyregexp"
 )
 

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"unicode"
 
-	"distsim/sim/simtest/sweep"
+	"distsim/internal/dev/sweep"
 )
 
 // What a user sees, word for word. Hashes and times are masked.

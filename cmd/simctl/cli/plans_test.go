@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 )
 
 // write puts a file into the folder of an invocation.

@@ -5,8 +5,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"distsim/cmd/simctl/internal/site/engine"
 	"distsim/cmd/simctl/internal/subject"
-	"distsim/cmd/simctl/site/engine"
 	"distsim/scenarios"
 )
 

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 )
 
 const testNode = "maelstrom test --node-count 1 --time-limit 1 --seeds 1 --bin node.py "

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"distsim/checker/recorded"
-	"distsim/cmd/simctl/internal/files"
+	"distsim/internal/files"
 )
 
 // readHistory reads a recorded history, and shows how far it is if that takes long.

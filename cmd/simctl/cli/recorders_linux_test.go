@@ -10,9 +10,9 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
+	"distsim/internal/run"
 	"distsim/sim/guest"
-	"distsim/sim/run"
 )
 
 const recorders = "../../../testdata/recorders"

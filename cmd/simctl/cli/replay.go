@@ -7,16 +7,16 @@ import (
 	"github.com/spf13/cobra"
 
 	"distsim/cmd/simctl/internal/failure"
-	"distsim/cmd/simctl/internal/files"
 	"distsim/cmd/simctl/internal/subject"
 	"distsim/faults"
 	"distsim/internal/delve"
-	"distsim/internal/failure/cause"
+	"distsim/internal/explain/account"
+	"distsim/internal/files"
+	"distsim/internal/report/cause"
+	"distsim/internal/run"
+	"distsim/internal/shrink/reduce"
 	"distsim/scenarios"
 	"distsim/sim"
-	"distsim/sim/run"
-	"distsim/sim/run/account"
-	"distsim/sim/run/reduce"
 )
 
 // replayFlags are what a user says about a replay.

@@ -12,7 +12,7 @@ import (
 	"strings"
 	"syscall"
 
-	"distsim/sim/input/escape"
+	"distsim/internal/text/escape"
 )
 
 // results is stdout: buffered, remembering the first error. A reader that went

@@ -9,12 +9,12 @@ import (
 	"distsim/checker"
 	"distsim/checker/recorded"
 	"distsim/faults"
-	"distsim/internal/checking/jepsen"
-	"distsim/internal/testlevel"
+	"distsim/internal/check/jepsen"
+	"distsim/internal/dev/sweep"
+	"distsim/internal/dev/testlevel"
 	"distsim/scenarios"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
-	"distsim/sim/simtest/sweep"
 )
 
 // What --history writes gets the run's verdict from check, at each level that the run checked, or is

@@ -8,8 +8,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"distsim/cmd/simctl/internal/failure"
-	"distsim/cmd/simctl/internal/files"
 	"distsim/cmd/simctl/internal/subject"
+	"distsim/internal/files"
 	"distsim/scenarios"
 	"distsim/sim"
 )

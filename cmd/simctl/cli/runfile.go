@@ -12,9 +12,9 @@ import (
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/transform"
 
-	"distsim/cmd/simctl/internal/files"
-	"distsim/sim/input/limited"
-	"distsim/sim/transcript/portable"
+	"distsim/internal/describe/portable"
+	"distsim/internal/files"
+	"distsim/internal/text/limited"
 )
 
 // maxRun bounds an exported run: several million records.

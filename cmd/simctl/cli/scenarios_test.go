@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 )
 
 // Every scenario that simctl comes with is listed and gives its expected result, and its recorded plan

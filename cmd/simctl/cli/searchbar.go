@@ -6,7 +6,7 @@ import (
 	"os"
 	"time"
 
-	"distsim/faults/shrink"
+	"distsim/internal/shrink"
 )
 
 // searchBar shows on stderr what a search for a smaller failure has found, or how far the check of a fix is: on a

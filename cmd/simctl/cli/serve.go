@@ -15,8 +15,8 @@ import (
 
 	"distsim/cmd/simctl/internal/loopback"
 	"distsim/cmd/simctl/internal/served"
-	"distsim/cmd/simctl/site"
-	"distsim/cmd/simctl/site/engine"
+	"distsim/cmd/simctl/internal/site"
+	"distsim/cmd/simctl/internal/site/engine"
 	"distsim/internal/child"
 )
 

@@ -9,11 +9,11 @@ import (
 
 	"distsim/internal/doubt"
 	"distsim/internal/guests/guesttrace"
-	"distsim/internal/planning/noeffect"
+	"distsim/internal/plan/noeffect"
+	"distsim/internal/run"
+	"distsim/internal/text/escape"
+	"distsim/internal/text/phrase"
 	"distsim/scenarios"
-	"distsim/sim/input/escape"
-	"distsim/sim/run"
-	"distsim/sim/transcript/phrase"
 )
 
 const verboseFlag = "also print every property, the phases, the coverage, the parameters and the trace hash"

@@ -10,12 +10,12 @@ import (
 	"github.com/spf13/cobra"
 
 	"distsim/cmd/simctl/internal/failure"
-	"distsim/cmd/simctl/internal/files"
 	"distsim/cmd/simctl/internal/subject"
-	"distsim/internal/failure/shrunk"
+	"distsim/internal/files"
+	"distsim/internal/report/shrunk"
+	"distsim/internal/run"
+	"distsim/internal/shrink/reduce"
 	"distsim/scenarios"
-	"distsim/sim/run"
-	"distsim/sim/run/reduce"
 )
 
 // shrinkFlags are what a user says about a search for a smaller failure.

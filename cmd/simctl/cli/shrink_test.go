@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/faults/planfile"
+	"distsim/internal/plan/planfile"
 )
 
 // A shrunk plan repeats its failure as it says, and the same input gives the same bytes.

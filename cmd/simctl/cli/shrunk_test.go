@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 )
 
 // A search that is cut short says so, and its command goes on from the plan so far. The result lists the

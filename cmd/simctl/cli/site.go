@@ -10,10 +10,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"distsim/cmd/simctl/internal/files"
-	"distsim/cmd/simctl/internal/sources"
-	"distsim/cmd/simctl/lesson"
-	"distsim/cmd/simctl/site"
+	"distsim/cmd/simctl/internal/lesson"
+	"distsim/cmd/simctl/internal/site"
+	"distsim/internal/files"
+	"distsim/internal/sources"
 	"distsim/scenarios"
 )
 

@@ -9,15 +9,15 @@ import (
 	"golang.org/x/term"
 
 	"distsim/cmd/simctl/internal/failure"
-	"distsim/cmd/simctl/internal/files"
+	"distsim/cmd/simctl/internal/step"
 	"distsim/cmd/simctl/internal/subject"
-	"distsim/cmd/simctl/step"
 	"distsim/faults"
-	"distsim/internal/failure/cause"
+	"distsim/internal/explain/account"
+	"distsim/internal/files"
+	"distsim/internal/report/cause"
+	"distsim/internal/run"
 	"distsim/scenarios"
 	"distsim/sim"
-	"distsim/sim/run"
-	"distsim/sim/run/account"
 )
 
 // checkSteps complains about a flag that --interactive has no use for.

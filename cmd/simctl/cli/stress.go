@@ -18,10 +18,10 @@ import (
 	"github.com/spf13/pflag"
 
 	"distsim/cmd/simctl/internal/failure"
-	"distsim/cmd/simctl/internal/files"
 	"distsim/cmd/simctl/internal/stress"
 	"distsim/cmd/simctl/internal/stress/gotest"
 	"distsim/internal/doubt"
+	"distsim/internal/files"
 	"distsim/internal/text/shell"
 )
 

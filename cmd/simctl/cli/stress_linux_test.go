@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/sim/simtest/sweep"
+	"distsim/internal/dev/sweep"
 )
 
 func TestStressRefusesBadFlags(t *testing.T) {

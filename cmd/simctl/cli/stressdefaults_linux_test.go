@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/sim/simtest/sweep"
+	"distsim/internal/dev/sweep"
 )
 
 func TestSweepStressHasDefaultsForALab(t *testing.T) {

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/sim/simtest/sweep"
+	"distsim/internal/dev/sweep"
 )
 
 // stressWith runs the command in the folder of the test packages, with more variables.

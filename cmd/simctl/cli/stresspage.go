@@ -8,7 +8,7 @@ import (
 	"io"
 
 	"distsim/cmd/simctl/internal/stress"
-	"distsim/sim/run/page"
+	"distsim/internal/report/page"
 )
 
 // checkPage refuses --html before any seed runs, unless the servers of some test are watched.

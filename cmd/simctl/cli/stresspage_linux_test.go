@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"distsim/internal/dev/reporttest"
-	"distsim/sim/simtest/sweep"
+	"distsim/internal/dev/sweep"
 )
 
 func TestSweepStressDrawsTheServers(t *testing.T) {

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/sim/simtest/sweep"
+	"distsim/internal/dev/sweep"
 )
 
 func TestSweepStressReplaysWithItsServers(t *testing.T) {

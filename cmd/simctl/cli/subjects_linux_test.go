@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"distsim/internal/dev/reporttest"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 )
 
 // A failure takes the same way through the commands, whatever has failed.
@@ -25,7 +25,7 @@ func TestSweepCommandsTreatSubjectsAlike(t *testing.T) {
 	module := func(t *testing.T) *invocation { return inModule(t, "") }
 	for _, k := range testlevel.Cases(t, 1, []kind{
 		{"panicky", "panicky", here, "hunt panicky --shrink --out @ --html @"},
-		{"endtoend.TestRegister", "go-test/distsim/sim/run/remote/endtoend.TestRegister", module, "hunt --test ./sim/run/remote/endtoend.TestRegister --shrink --out @ --html @"},
+		{"endtoend.TestRegister", "go-test/distsim/internal/hunt/remote/endtoend.TestRegister", module, "hunt --test ./internal/hunt/remote/endtoend.TestRegister --shrink --out @ --html @"},
 		{"echo-node", "echo, node.py", withNode, testNode + "-w echo --out @"},
 	}) {
 		t.Run(k.name, func(t *testing.T) {

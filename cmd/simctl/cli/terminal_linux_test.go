@@ -10,7 +10,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 )
 
 // openPTY is a terminal: what is written to its far end is read from the near one.

@@ -11,8 +11,8 @@ import (
 
 	"distsim/cmd/simctl/internal/compose"
 	composefiles "distsim/cmd/simctl/internal/compose/project"
-	"distsim/faults/planfile"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
+	"distsim/internal/plan/planfile"
 	"distsim/sim/simtest"
 )
 

@@ -7,13 +7,13 @@ import (
 	"strings"
 	"time"
 
-	"distsim/internal/guests/activity"
+	"distsim/internal/describe/activity"
+	"distsim/internal/describe/nodenames"
 	"distsim/internal/guests/guesttrace"
 	"distsim/internal/guests/words"
 	"distsim/internal/lazyregexp"
-	"distsim/internal/trace/nodenames"
+	"distsim/internal/run"
 	"distsim/sim"
-	"distsim/sim/run"
 )
 
 // This file has what the report says of a test that fails without any fault.

@@ -6,14 +6,14 @@ import (
 	"time"
 
 	"distsim/cmd/simctl/internal/failure"
-	"distsim/cmd/simctl/internal/files"
 	"distsim/cmd/simctl/internal/subject"
 	"distsim/faults"
-	"distsim/internal/checking/witness"
+	"distsim/internal/check/witness"
 	"distsim/internal/evidence"
+	"distsim/internal/files"
 	"distsim/internal/hunt"
+	"distsim/internal/run"
 	"distsim/scenarios"
-	"distsim/sim/run"
 )
 
 // A testReport is what the report on a hunt has more if the subject is a Compose project.

@@ -9,11 +9,11 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"distsim/internal/describe/transcript"
+	"distsim/internal/explain/account"
+	"distsim/internal/run"
 	"distsim/scenarios"
 	"distsim/sim"
-	"distsim/sim/run"
-	"distsim/sim/run/account"
-	"distsim/sim/transcript"
 )
 
 const leastWidth, mostWidth = 60, 1000

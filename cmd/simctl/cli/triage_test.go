@@ -8,15 +8,15 @@ import (
 	"runtime"
 	"testing"
 
-	"distsim/faults/planfile"
-	"distsim/sim/simtest/sweep"
+	"distsim/internal/dev/sweep"
+	"distsim/internal/plan/planfile"
 )
 
 // One seed and one budget give one shrunk plan, with the same baseline for simctl fixed: from a
 // scenario, from a failing go test, and from that test through --test.
 func TestSweepSimctlAndGoTestShrinkAlike(t *testing.T) {
 	sweep.Only(t)
-	const pkg, test, scenario = "distsim/sim/run/triage", "TestFailingScenario", "even-cluster"
+	const pkg, test, scenario = "distsim/internal/report/triage", "TestFailingScenario", "even-cluster"
 	binary := filepath.Join(builds, "triage.test") // as linkOnce names it
 	if runtime.GOOS == "windows" {
 		binary += ".exe"

@@ -12,9 +12,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"distsim/cmd/simctl/internal/files"
 	"distsim/cmd/simctl/internal/try"
 	"distsim/internal/doubt"
+	"distsim/internal/files"
 )
 
 const tryHelp = `Run a Linux program as the only node of a world, twice, to see whether it works in the

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"distsim/internal/text/phrase"
 	"distsim/scenarios"
-	"distsim/sim/transcript/phrase"
 )
 
 // The verdicts that reports begin with.

@@ -5,8 +5,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"distsim/internal/run"
 	"distsim/internal/self"
-	"distsim/sim/run"
 )
 
 // versionDocument is what `version --json` prints.

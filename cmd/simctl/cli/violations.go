@@ -6,11 +6,11 @@ import (
 	"slices"
 	"strings"
 
-	"distsim/checker/story"
+	"distsim/internal/describe/story"
+	"distsim/internal/explain/outline"
+	"distsim/internal/run"
+	"distsim/internal/text/phrase"
 	"distsim/scenarios"
-	"distsim/sim/run"
-	"distsim/sim/run/outline"
-	"distsim/sim/transcript/phrase"
 )
 
 // showViolations prints the most important violation with its summary, and names the others.

@@ -8,10 +8,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"distsim/cmd/simctl/internal/files"
 	"distsim/cmd/simctl/internal/subject"
+	"distsim/internal/files"
+	"distsim/internal/hunt/weaken"
 	"distsim/scenarios"
-	"distsim/sim/run/weaken"
 )
 
 // weakenFlags are what a user says about the runs.

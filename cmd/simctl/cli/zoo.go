@@ -13,10 +13,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"distsim/cmd/simctl/internal/files"
-	"distsim/cmd/simctl/internal/sources"
-	"distsim/cmd/simctl/zoo"
+	"distsim/internal/files"
+	"distsim/internal/sources"
 	"distsim/internal/text/shell"
+	"distsim/internal/zoo"
 	"distsim/scenarios"
 )
 

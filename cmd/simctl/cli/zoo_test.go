@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/internal/testlevel"
-	"distsim/sim/simtest/sweep"
+	"distsim/internal/dev/sweep"
+	"distsim/internal/dev/testlevel"
 )
 
 // aviary is a module with a simctl so small that it is built in a second: its hunt

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"distsim/cmd/simctl/zoo"
+	"distsim/internal/zoo"
 	"distsim/scenarios"
 )
 

@@ -7,8 +7,8 @@ import (
 
 	"github.com/jedib0t/go-pretty/v6/text"
 
-	"distsim/cmd/simctl/internal/files"
-	"distsim/cmd/simctl/zoo"
+	"distsim/internal/files"
+	"distsim/internal/zoo"
 	"distsim/scenarios"
 )
 

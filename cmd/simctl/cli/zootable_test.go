@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/cmd/simctl/zoo"
+	"distsim/internal/zoo"
 )
 
 func TestZooListFitsEightyColumns(t *testing.T) {

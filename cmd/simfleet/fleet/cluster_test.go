@@ -16,8 +16,8 @@ import (
 	"github.com/nats-io/nats.go/jetstream"
 	"github.com/nats-io/nkeys"
 
-	"distsim/cmd/simfleet/broker"
-	"distsim/sim/simtest/sweep"
+	"distsim/cmd/simfleet/internal/broker"
+	"distsim/internal/dev/sweep"
 )
 
 const worker = "simfleet worker -j 1 --nats %s"

@@ -9,9 +9,9 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/internal/testlevel"
-	"distsim/sim/simtest/sweep"
-	"distsim/sim/transcript/phrase"
+	"distsim/internal/dev/sweep"
+	"distsim/internal/dev/testlevel"
+	"distsim/internal/text/phrase"
 )
 
 const allSeeds = "hunt dice --seeds 1-6000 --keep-going --json"

@@ -18,8 +18,8 @@ import (
 
 	"distsim/cmd/simctl/cli"
 	"distsim/cmd/simfleet/fleet"
-	"distsim/cmd/simfleet/work"
-	"distsim/internal/testlevel"
+	"distsim/cmd/simfleet/internal/work"
+	"distsim/internal/dev/testlevel"
 	"distsim/scenarios"
 	"distsim/sim"
 )

@@ -8,7 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"distsim/cmd/simctl/cli"
-	"distsim/cmd/simfleet/broker"
+	"distsim/cmd/simfleet/internal/broker"
 	"distsim/scenarios"
 )
 

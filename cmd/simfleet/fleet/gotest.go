@@ -9,9 +9,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"distsim/cmd/internal/projects"
-	"distsim/cmd/simfleet/work"
+	"distsim/cmd/simfleet/internal/work"
+	"distsim/internal/text/escape"
 	"distsim/scenarios"
-	"distsim/sim/input/escape"
 )
 
 // withTest adds --test. A go test is only ever built because the command line names it, never because the server does.

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 )
 
 // gated stops the test's process before the first seed of a hunt, and names its worker to the gate. It exits if the file "die" exists then.

@@ -9,10 +9,10 @@ import (
 	"github.com/spf13/cobra"
 
 	"distsim/cmd/internal/projects"
-	"distsim/cmd/simfleet/broker"
-	"distsim/cmd/simfleet/work"
+	"distsim/cmd/simfleet/internal/broker"
+	"distsim/cmd/simfleet/internal/work"
+	"distsim/internal/text/escape"
 	"distsim/scenarios"
-	"distsim/sim/input/escape"
 )
 
 func (f *fleet) hunt() *cobra.Command {

@@ -8,8 +8,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"distsim/cmd/simfleet/broker"
-	"distsim/cmd/simfleet/work"
+	"distsim/cmd/simfleet/internal/broker"
+	"distsim/cmd/simfleet/internal/work"
 )
 
 const mostJobs = 1024

@@ -11,10 +11,10 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"distsim/faults"
-	"distsim/faults/planfile"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/sweep"
+	"distsim/internal/dev/testlevel"
+	"distsim/internal/plan/planfile"
 	"distsim/scenarios"
-	"distsim/sim/simtest/sweep"
 )
 
 // Repeats runs the first 1,000 seeds of a hunt, and then again in reverse order with more runs than processors.

@@ -87,5 +87,5 @@ func resources(t testing.TB) usage {
 func goroutines() int {
 	buffer := make([]byte, 1<<24)
 	stacks := string(buffer[:runtime.Stack(buffer, true)])
-	return strings.Count(stacks, "]:\n") - strings.Count(stacks, "]:\n"+self.Prefix+"sim/run.(*hand).run(")
+	return strings.Count(stacks, "]:\n") - strings.Count(stacks, "]:\n"+self.Prefix+"internal/run.(*hand).run(")
 }

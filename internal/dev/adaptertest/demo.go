@@ -8,11 +8,11 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/faults/planfile"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/sweep"
+	"distsim/internal/dev/testlevel"
+	"distsim/internal/plan/planfile"
 	"distsim/scenarios"
 	"distsim/sim"
-	"distsim/sim/simtest/sweep"
 )
 
 // A Demo is a plan, or a control of it, whose result follows from its faults and timing, and not from its seed.

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 )
 
 // untested returns the blocks that the tests of no package run. A test may have other code where a block has an empty line.

@@ -10,10 +10,10 @@ import (
 
 	"distsim/checker/spec"
 	"distsim/faults"
+	"distsim/internal/run"
 	"distsim/nodes/raft"
 	"distsim/sim"
 	"distsim/sim/history"
-	"distsim/sim/run"
 	"distsim/sim/simtest"
 )
 

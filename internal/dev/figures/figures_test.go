@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"distsim/internal/child"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 )
 
 var update = flag.Bool("update", false, "rewrite the generated parts of the pages")

@@ -11,13 +11,13 @@ import (
 	"unicode/utf8"
 
 	"distsim/checker"
-	"distsim/checker/story"
 	"distsim/faults"
+	"distsim/internal/describe/story"
+	"distsim/internal/explain/outline"
 	"distsim/internal/lazyregexp"
+	"distsim/internal/run"
+	"distsim/internal/shrink/reduce"
 	"distsim/sim"
-	"distsim/sim/run"
-	"distsim/sim/run/outline"
-	"distsim/sim/run/reduce"
 )
 
 // A Told is a failed run with its records, and the outline of its headline.

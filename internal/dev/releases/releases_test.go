@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 )
 
 func TestInstallsOnceForEachVersion(t *testing.T) {

@@ -12,7 +12,7 @@ import (
 	"testing"
 )
 
-// Report is some of what sim/run/page packs.
+// Report is some of what internal/report/page packs.
 type Report struct {
 	Title, Replay, Why, Whole, Note string
 	Nodes, Types, Fields            []string

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"distsim/internal/text/phrase"
 	"distsim/sim"
-	"distsim/sim/transcript/phrase"
 )
 
 const commandNote = "distsim: test command "

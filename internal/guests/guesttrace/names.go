@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"distsim/internal/text/phrase"
 	"distsim/sim"
-	"distsim/sim/transcript/phrase"
 )
 
 // NameNote begins the log line about a lookup that has failed, or about the use of a stale address. A verb follows.

@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"strings"
 
+	"distsim/internal/kernel/role"
 	"distsim/sim"
-	"distsim/sim/role"
 )
 
 // A Replica is the view of a guest that has the fields of Raft. What it lacks is "".

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"distsim/sim/role"
+	"distsim/internal/kernel/role"
 )
 
 // A Node is an incarnation of a server that can show its state.

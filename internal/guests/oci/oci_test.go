@@ -17,7 +17,7 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/layout"
 	"github.com/google/go-containerregistry/pkg/v1/mutate"
 
-	"distsim/internal/guests/oci/ocitest"
+	"distsim/testdata/generators/ocitest"
 )
 
 type (

@@ -19,7 +19,7 @@ import (
 	"github.com/google/go-containerregistry/pkg/name"
 	"github.com/google/go-containerregistry/pkg/v1/remote"
 
-	"distsim/internal/guests/oci/ocitest"
+	"distsim/testdata/generators/ocitest"
 )
 
 func TestACachedImageSparesItsRegistry(t *testing.T) {

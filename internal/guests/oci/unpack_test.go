@@ -25,9 +25,9 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/static"
 	"github.com/google/go-containerregistry/pkg/v1/types"
 
-	"distsim/internal/guests/oci/ocitest"
+	"distsim/internal/dev/testlevel"
 	"distsim/internal/guests/rootfs"
-	"distsim/internal/testlevel"
+	"distsim/testdata/generators/ocitest"
 )
 
 var amd64 = v1.ConfigFile{OS: "linux", Architecture: "amd64"}

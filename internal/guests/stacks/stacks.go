@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"distsim/internal/guests"
-	"distsim/sim/transcript/phrase"
+	"distsim/internal/text/phrase"
 )
 
 // Rest ends the note on a cut.

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 )
 
 // printed runs a program, and returns the lines of its output.

@@ -6,7 +6,7 @@ import (
 	"unicode/utf8"
 
 	"distsim/internal/lazyregexp"
-	"distsim/sim/transcript/phrase"
+	"distsim/internal/text/phrase"
 )
 
 // hashWord is a hash, which its ends tell from others.

@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/run"
 	"distsim/sim"
 	"distsim/sim/history"
-	"distsim/sim/run"
 )
 
 // PeerTypes are the types of the messages between servers, in the order of their first appearance.

@@ -3,7 +3,7 @@ package survey
 
 import (
 	"distsim/faults"
-	"distsim/internal/planning/rounds"
+	"distsim/internal/plan/rounds"
 	"distsim/sim"
 )
 

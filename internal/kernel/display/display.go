@@ -2,7 +2,7 @@
 // nodes declare through sim.Display.
 package display
 
-// Kind says what an Item is. sim/run/page/src/player/states.ts has the same numbers.
+// Kind says what an Item is. internal/report/page/src/player/states.ts has the same numbers.
 type Kind uint8
 
 // The kinds, with the meanings of an Item's fields.

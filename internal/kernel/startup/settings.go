@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"distsim/internal/advice"
-	"distsim/internal/planning/schedule"
+	"distsim/internal/plan/schedule"
 	"distsim/internal/semantics"
 )
 

@@ -6,7 +6,7 @@ import (
 	"runtime"
 	"strings"
 
-	"distsim/sim/input/escape"
+	"distsim/internal/text/escape"
 )
 
 // Word is a word as this system's shell must be given it.

@@ -7,12 +7,12 @@ import (
 	"testing"
 	"time"
 
+	"distsim/internal/describe/transcript"
+	"distsim/internal/dev/golden"
 	"distsim/nodes/events"
 	"distsim/nodes/events/saga"
 	"distsim/nodes/raft"
 	"distsim/sim"
-	"distsim/sim/simtest/golden"
-	"distsim/sim/transcript"
 )
 
 // Stories of clients and a store on one server, kept in words in testdata/events. What is crucial

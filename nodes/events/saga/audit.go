@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"distsim/internal/checking/safety"
+	"distsim/internal/check/safety"
 	"distsim/sim/history/ops"
 )
 

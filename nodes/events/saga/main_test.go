@@ -3,7 +3,7 @@ package saga
 import (
 	"testing"
 
-	"distsim/sim/simtest/sweep"
+	"distsim/internal/dev/sweep"
 )
 
 func TestMain(m *testing.M) { sweep.Main(m) }

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 	"distsim/nodes/kv/eventual"
 	"distsim/sim"
 	"distsim/sim/simtest"

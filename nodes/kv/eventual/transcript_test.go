@@ -5,10 +5,10 @@ import (
 	"testing"
 	"time"
 
+	"distsim/internal/describe/transcript"
+	"distsim/internal/dev/golden"
 	"distsim/nodes/kv/eventual"
 	"distsim/sim"
-	"distsim/sim/simtest/golden"
-	"distsim/sim/transcript"
 )
 
 // story is one tale of the store, kept in testdata/eventual.

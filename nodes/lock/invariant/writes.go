@@ -1,7 +1,7 @@
 package invariant
 
 import (
-	"distsim/internal/checking/safety"
+	"distsim/internal/check/safety"
 	"distsim/sim"
 )
 

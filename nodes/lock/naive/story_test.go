@@ -6,9 +6,9 @@ import (
 	"testing"
 	"time"
 
+	"distsim/internal/dev/golden"
 	"distsim/nodes/lock/invariant"
 	"distsim/sim"
-	"distsim/sim/simtest/golden"
 )
 
 // story is a mistake, and the call that puts it right.

@@ -6,10 +6,10 @@ import (
 	"testing"
 	"time"
 
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/sweep"
+	"distsim/internal/dev/testlevel"
 	"distsim/nodes/lock/invariant"
 	"distsim/sim"
-	"distsim/sim/simtest/sweep"
 )
 
 func TestValidity(t *testing.T) {

@@ -5,9 +5,9 @@ import (
 	"testing"
 	"time"
 
+	"distsim/internal/describe/transcript"
+	"distsim/internal/dev/golden"
 	"distsim/sim"
-	"distsim/sim/simtest/golden"
-	"distsim/sim/transcript"
 )
 
 // tell keeps a short run in words in testdata/redlock.

@@ -7,10 +7,10 @@ import (
 	"testing"
 	"time"
 
+	"distsim/internal/dev/golden"
 	"distsim/nodes/lock/invariant"
 	"distsim/sim"
 	"distsim/sim/simtest"
-	"distsim/sim/simtest/golden"
 )
 
 // holder is a client that is granted l1 under a token at some time, works for a while, and

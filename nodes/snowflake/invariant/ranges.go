@@ -3,7 +3,7 @@ package invariant
 import (
 	"fmt"
 
-	"distsim/internal/checking/safety"
+	"distsim/internal/check/safety"
 	"distsim/sim"
 )
 

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"math/bits"
 
-	"distsim/internal/checking/safety"
+	"distsim/internal/check/safety"
 	"distsim/sim"
 )
 

@@ -7,12 +7,12 @@ import (
 	"testing"
 	"time"
 
+	"distsim/internal/dev/golden"
 	"distsim/nodes/twopc"
 	"distsim/nodes/twopc/naive"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
-	"distsim/sim/simtest/golden"
 )
 
 var cfg = twopc.Config{Coordinators: 1, Accounts: 3}

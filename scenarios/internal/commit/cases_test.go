@@ -6,9 +6,9 @@ import (
 
 	"distsim/checker"
 	"distsim/faults"
-	"distsim/internal/testlevel"
-	"distsim/scenarios/engine"
-	"distsim/scenarios/internal/scenariotest"
+	"distsim/internal/dev/scenariotest"
+	"distsim/internal/dev/testlevel"
+	"distsim/internal/hunt/engine"
 	"distsim/sim"
 	"distsim/sim/explore"
 )

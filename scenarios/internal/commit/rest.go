@@ -4,13 +4,13 @@ import (
 	"slices"
 	"time"
 
+	"distsim/internal/hunt/engine"
+	"distsim/internal/run"
 	"distsim/nodes/twopc"
 	"distsim/nodes/twopc/invariant"
-	"distsim/scenarios/engine"
 	"distsim/scenarios/internal/kit"
 	"distsim/sim"
 	"distsim/sim/history"
-	"distsim/sim/run"
 )
 
 // transactionsEnd states that in the end no server has a transaction or a lock.

@@ -5,9 +5,9 @@ import (
 	"testing"
 
 	"distsim/faults"
-	"distsim/scenarios/engine"
-	"distsim/scenarios/internal/scenariotest"
-	"distsim/sim/run"
+	"distsim/internal/dev/scenariotest"
+	"distsim/internal/hunt/engine"
+	"distsim/internal/run"
 )
 
 // A participant acknowledges only the first copy of a commit.

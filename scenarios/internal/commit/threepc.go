@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/hunt/engine"
 	"distsim/nodes/threepc"
 	"distsim/nodes/twopc/bank"
 	"distsim/nodes/twopc/invariant"
-	"distsim/scenarios/engine"
 	"distsim/scenarios/internal/kit"
 	"distsim/sim"
 	"distsim/sim/history/ops"

@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"distsim/checker"
+	"distsim/internal/hunt/engine"
 	"distsim/nodes/twopc"
 	"distsim/nodes/twopc/bank"
 	"distsim/nodes/twopc/invariant"
-	"distsim/scenarios/engine"
 	"distsim/sim"
 )
 

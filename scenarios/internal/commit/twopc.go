@@ -5,14 +5,14 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/hunt/engine"
+	"distsim/internal/run"
 	"distsim/nodes/raft/quorum"
 	"distsim/nodes/twopc"
 	"distsim/nodes/twopc/naive"
-	"distsim/scenarios/engine"
 	"distsim/scenarios/internal/kit"
 	"distsim/sim"
 	"distsim/sim/history/ops"
-	"distsim/sim/run"
 )
 
 // twopcScenario is two-phase commit with everything sensible on, under everything

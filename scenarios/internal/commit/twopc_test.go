@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/internal/testlevel"
-	"distsim/scenarios/engine"
+	"distsim/internal/dev/scenariotest"
+	"distsim/internal/dev/testlevel"
+	"distsim/internal/hunt/engine"
 	"distsim/scenarios/internal/kit"
-	"distsim/scenarios/internal/scenariotest"
 	"distsim/sim/history"
 )
 

@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"time"
 
+	"distsim/internal/hunt/engine"
 	"distsim/nodes/twopc"
-	"distsim/scenarios/engine"
 	"distsim/scenarios/internal/kit"
 	"distsim/sim"
 	"distsim/sim/history/ops"

@@ -9,9 +9,9 @@ import (
 
 	"distsim/checker"
 	"distsim/faults"
+	"distsim/internal/hunt/engine"
 	"distsim/nodes/twopc"
 	"distsim/nodes/twopc/naive"
-	"distsim/scenarios/engine"
 	"distsim/scenarios/internal/kit"
 	"distsim/sim"
 	"distsim/sim/explore"

@@ -4,8 +4,8 @@ import (
 	"context"
 	"testing"
 
-	"distsim/internal/testlevel"
-	"distsim/scenarios/engine"
+	"distsim/internal/dev/testlevel"
+	"distsim/internal/hunt/engine"
 )
 
 // What a naive twin declares always comes in the smallest runs that it accepts too.

@@ -1,7 +1,7 @@
 // Package consistency has the scenarios on replicated stores with weaker guarantees: eventual, causal and sequential consistency.
 package consistency
 
-import "distsim/scenarios/engine"
+import "distsim/internal/hunt/engine"
 
 // All lists the scenarios in the order of the catalog.
 func All() []*engine.Scenario {

@@ -5,8 +5,8 @@ import (
 
 	"distsim/checker"
 	"distsim/checker/levels"
+	"distsim/internal/hunt/engine"
 	"distsim/nodes/kv/eventual"
-	"distsim/scenarios/engine"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"

@@ -5,8 +5,8 @@ import (
 
 	"distsim/checker/levels"
 	"distsim/faults"
+	"distsim/internal/hunt/engine"
 	"distsim/nodes/kv/eventual"
-	"distsim/scenarios/engine"
 	"distsim/scenarios/internal/kit"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"

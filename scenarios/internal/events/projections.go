@@ -8,9 +8,9 @@ import (
 
 	"distsim/checker"
 	"distsim/faults"
+	"distsim/internal/hunt/engine"
 	"distsim/nodes/events"
 	"distsim/nodes/events/projection"
-	"distsim/scenarios/engine"
 	"distsim/scenarios/internal/kit"
 	"distsim/sim"
 	"distsim/sim/history"

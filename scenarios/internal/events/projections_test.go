@@ -6,8 +6,8 @@ import (
 
 	"distsim/checker"
 	"distsim/faults"
-	"distsim/scenarios/engine"
-	"distsim/scenarios/internal/scenariotest"
+	"distsim/internal/dev/scenariotest"
+	"distsim/internal/hunt/engine"
 )
 
 // What is stored late decides how a read model is wrong after a crash.

@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"slices"
 
-	"distsim/scenarios/engine"
+	"distsim/internal/hunt/engine"
+	"distsim/internal/run"
 	"distsim/scenarios/internal/kit"
 	"distsim/sim"
-	"distsim/sim/run"
 )
 
 // processEnds states that the background process finishes after the other clients. It ends by itself once

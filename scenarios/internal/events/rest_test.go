@@ -3,9 +3,9 @@ package events
 import (
 	"testing"
 
-	"distsim/scenarios/engine"
-	"distsim/scenarios/internal/scenariotest"
-	"distsim/sim/run"
+	"distsim/internal/dev/scenariotest"
+	"distsim/internal/hunt/engine"
+	"distsim/internal/run"
 )
 
 // The manager undoes a cancelled order again and again.

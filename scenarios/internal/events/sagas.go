@@ -7,8 +7,8 @@ import (
 
 	"distsim/checker"
 	"distsim/faults"
+	"distsim/internal/hunt/engine"
 	"distsim/nodes/events/saga"
-	"distsim/scenarios/engine"
 	"distsim/scenarios/internal/kit"
 	"distsim/sim"
 	"distsim/sim/history"

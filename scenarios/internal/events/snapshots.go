@@ -5,9 +5,9 @@ import (
 
 	"distsim/checker"
 	"distsim/faults"
+	"distsim/internal/hunt/engine"
 	"distsim/nodes/events/accounts"
 	"distsim/nodes/events/snapshot"
-	"distsim/scenarios/engine"
 	"distsim/scenarios/internal/kit"
 	"distsim/sim"
 )

@@ -3,8 +3,8 @@ package events
 import (
 	"testing"
 
-	"distsim/scenarios/engine"
-	"distsim/scenarios/internal/scenariotest"
+	"distsim/internal/dev/scenariotest"
+	"distsim/internal/hunt/engine"
 )
 
 // Snapshots are restored at the end of a stream too. Only then does nothing but the snapshot say which

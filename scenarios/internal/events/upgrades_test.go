@@ -3,8 +3,8 @@ package events
 import (
 	"testing"
 
-	"distsim/scenarios/engine"
-	"distsim/scenarios/internal/scenariotest"
+	"distsim/internal/dev/scenariotest"
+	"distsim/internal/hunt/engine"
 )
 
 // Runs have events in both formats. Otherwise nothing would be upgraded when it is read.

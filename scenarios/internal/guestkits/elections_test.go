@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/internal/planning/schedule"
+	"distsim/internal/plan/schedule"
 	"distsim/sim"
 	"distsim/sim/guest"
 	"distsim/sim/simtest"

@@ -7,11 +7,11 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/dev/sweep"
 	"distsim/scenarios/protocoltest"
 	"distsim/sim"
 	"distsim/sim/guest"
 	"distsim/sim/simtest"
-	"distsim/sim/simtest/sweep"
 )
 
 var (

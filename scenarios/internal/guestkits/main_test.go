@@ -4,7 +4,7 @@ import (
 	"os"
 	"testing"
 
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 )
 
 func TestMain(m *testing.M) {

@@ -6,13 +6,13 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/internal/planning/schedule"
+	"distsim/internal/dev/semanticstest"
+	"distsim/internal/plan/schedule"
 	"distsim/internal/semantics"
-	"distsim/internal/semantics/semanticstest"
+	"distsim/internal/shrink/reduce"
 	"distsim/scenarios/protocoltest"
 	"distsim/sim"
 	"distsim/sim/guest"
-	"distsim/sim/run/reduce"
 	"distsim/sim/simtest"
 )
 

@@ -5,12 +5,12 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/checker/story"
 	"distsim/faults"
-	"distsim/sim/run"
-	"distsim/sim/run/causes"
-	"distsim/sim/run/reduce"
-	"distsim/sim/run/triage"
+	"distsim/internal/describe/story"
+	"distsim/internal/explain/causes"
+	"distsim/internal/report/triage"
+	"distsim/internal/run"
+	"distsim/internal/shrink/reduce"
 	"distsim/sim/simtest"
 )
 

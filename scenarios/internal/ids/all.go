@@ -1,7 +1,7 @@
 // Package ids has the scenarios on unique id generators under clock faults.
 package ids
 
-import "distsim/scenarios/engine"
+import "distsim/internal/hunt/engine"
 
 // All lists the scenarios in the order of the catalog.
 func All() []*engine.Scenario {

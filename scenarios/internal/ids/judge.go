@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"distsim/checker"
+	"distsim/internal/hunt/engine"
 	"distsim/nodes/snowflake"
-	"distsim/scenarios/engine"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"

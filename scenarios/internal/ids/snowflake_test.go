@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/scenariotest"
+	"distsim/internal/dev/testlevel"
+	"distsim/internal/hunt/engine"
 	"distsim/nodes/snowflake"
-	"distsim/scenarios/engine"
-	"distsim/scenarios/internal/scenariotest"
 	"distsim/sim"
 	"distsim/sim/history"
 )

@@ -5,8 +5,8 @@ import (
 
 	"distsim/checker/service"
 	"distsim/faults"
+	"distsim/internal/hunt/engine"
 	"distsim/nodes/snowflake"
-	"distsim/scenarios/engine"
 	"distsim/scenarios/internal/kit"
 	"distsim/sim"
 	"distsim/sim/history"

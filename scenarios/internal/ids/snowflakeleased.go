@@ -6,10 +6,10 @@ import (
 
 	"distsim/checker/service"
 	"distsim/faults"
+	"distsim/internal/hunt/engine"
 	"distsim/nodes/lock"
 	"distsim/nodes/raft/quorum"
 	"distsim/nodes/snowflake"
-	"distsim/scenarios/engine"
 	"distsim/scenarios/internal/kit"
 	"distsim/sim"
 	"distsim/sim/history/ops"

@@ -5,10 +5,10 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/hunt/engine"
 	"distsim/nodes/snowflake"
 	"distsim/nodes/snowflake/invariant"
 	"distsim/nodes/snowflake/naive"
-	"distsim/scenarios/engine"
 	"distsim/scenarios/internal/kit"
 	"distsim/sim"
 	"distsim/sim/history/ops"

@@ -5,7 +5,7 @@ package isolation
 import (
 	"slices"
 
-	"distsim/scenarios/engine"
+	"distsim/internal/hunt/engine"
 )
 
 // All lists the scenarios, each broken one before its fix.

@@ -7,8 +7,8 @@ import (
 
 	"distsim/checker"
 	"distsim/checker/txn"
+	"distsim/internal/hunt/engine"
 	"distsim/nodes/mvcc"
-	"distsim/scenarios/engine"
 	"distsim/scenarios/internal/kit"
 	"distsim/sim"
 	"distsim/sim/history"

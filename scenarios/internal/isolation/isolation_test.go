@@ -7,14 +7,14 @@ import (
 	"distsim/checker"
 	"distsim/checker/txn"
 	"distsim/faults"
-	"distsim/internal/testlevel"
-	"distsim/scenarios/engine"
-	"distsim/scenarios/internal/scenariotest"
+	"distsim/internal/dev/scenariotest"
+	"distsim/internal/dev/sweep"
+	"distsim/internal/dev/testlevel"
+	"distsim/internal/hunt/engine"
+	"distsim/internal/run"
+	"distsim/internal/shrink/reduce"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
-	"distsim/sim/run"
-	"distsim/sim/run/reduce"
-	"distsim/sim/simtest/sweep"
 )
 
 // Each broken scenario fails with the anomaly that it is named for, and shrinks to at most three transactions.

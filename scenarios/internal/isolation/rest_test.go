@@ -3,9 +3,9 @@ package isolation
 import (
 	"testing"
 
-	"distsim/scenarios/engine"
-	"distsim/scenarios/internal/scenariotest"
-	"distsim/sim/run"
+	"distsim/internal/dev/scenariotest"
+	"distsim/internal/hunt/engine"
+	"distsim/internal/run"
 )
 
 // The coordinator does not repeat a decision. At this level no read waits for one.

@@ -3,8 +3,8 @@ package isolation
 import (
 	"distsim/checker"
 	"distsim/checker/txn"
+	"distsim/internal/hunt/engine"
 	"distsim/nodes/mvcc"
-	"distsim/scenarios/engine"
 	"distsim/scenarios/internal/kit"
 	"distsim/sim"
 	"distsim/sim/history"

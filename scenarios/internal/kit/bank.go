@@ -6,8 +6,8 @@ import (
 
 	"distsim/checker"
 	"distsim/checker/spec"
+	"distsim/internal/hunt/engine"
 	"distsim/nodes/twopc"
-	"distsim/scenarios/engine"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"

@@ -1,7 +1,7 @@
 package kit
 
 import (
-	"distsim/scenarios/engine"
+	"distsim/internal/hunt/engine"
 )
 
 // Marked adds what the servers and clients of a scenario come to, by their own names for it, to

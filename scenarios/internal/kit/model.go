@@ -4,9 +4,9 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/scenarios/engine"
+	"distsim/internal/hunt/engine"
+	"distsim/internal/run"
 	"distsim/sim"
-	"distsim/sim/run"
 )
 
 // NextBuild is the build that upgrades go to: it asks before it campaigns and steps

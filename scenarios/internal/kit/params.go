@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/scenarios/engine"
+	"distsim/internal/hunt/engine"
 )
 
 // Draws is the values that hunts draw parameters from, by name.

@@ -5,11 +5,11 @@ import (
 	"strings"
 	"time"
 
+	"distsim/internal/hunt/engine"
+	"distsim/internal/run"
 	"distsim/nodes/raft"
 	"distsim/nodes/shard"
-	"distsim/scenarios/engine"
 	"distsim/sim"
-	"distsim/sim/run"
 )
 
 // RestWithin is how long a healed system without elections may take to come to rest. Lost messages are repeated

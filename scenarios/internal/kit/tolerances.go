@@ -1,8 +1,8 @@
 package kit
 
 import (
+	"distsim/internal/hunt/engine"
 	"distsim/nodes/raft/quorum"
-	"distsim/scenarios/engine"
 )
 
 // What systems tolerate though their fault models rule it out.

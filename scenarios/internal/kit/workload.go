@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/hunt/engine"
 	"distsim/nodes/client"
-	"distsim/scenarios/engine"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 )

@@ -2,7 +2,7 @@
 package lock
 
 import (
-	"distsim/scenarios/engine"
+	"distsim/internal/hunt/engine"
 	"distsim/scenarios/internal/kit"
 )
 

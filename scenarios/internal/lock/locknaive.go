@@ -4,10 +4,10 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/hunt/engine"
 	"distsim/nodes/lock"
 	"distsim/nodes/lock/invariant"
 	"distsim/nodes/lock/naive"
-	"distsim/scenarios/engine"
 	"distsim/scenarios/internal/kit"
 	"distsim/sim"
 	"distsim/sim/history/ops"

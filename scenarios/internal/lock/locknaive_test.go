@@ -7,11 +7,11 @@ import (
 	"testing"
 
 	"distsim/faults"
-	"distsim/internal/testlevel"
-	"distsim/scenarios/engine"
+	"distsim/internal/dev/scenariotest"
+	"distsim/internal/dev/sweep"
+	"distsim/internal/dev/testlevel"
+	"distsim/internal/hunt/engine"
 	"distsim/scenarios/internal/kit"
-	"distsim/scenarios/internal/scenariotest"
-	"distsim/sim/simtest/sweep"
 )
 
 // naiveLocks are the two, their knobs, and the least that they declare AlwaysFails for.

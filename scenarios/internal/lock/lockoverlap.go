@@ -3,8 +3,8 @@ package lock
 import (
 	"time"
 
+	"distsim/internal/hunt/engine"
 	"distsim/nodes/lock/invariant"
-	"distsim/scenarios/engine"
 	"distsim/sim"
 )
 

@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/scenarios/engine"
+	"distsim/internal/hunt/engine"
 	"distsim/scenarios/internal/kit"
 	"distsim/sim"
 )

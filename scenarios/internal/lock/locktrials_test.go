@@ -3,7 +3,7 @@ package lock
 import (
 	"testing"
 
-	"distsim/scenarios/engine"
+	"distsim/internal/hunt/engine"
 )
 
 // A trial outside the fault model proves nothing against what the scenario promises.

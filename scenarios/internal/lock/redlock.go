@@ -5,10 +5,10 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/hunt/engine"
 	"distsim/nodes/lock"
 	"distsim/nodes/lock/invariant"
 	"distsim/nodes/lock/redlock"
-	"distsim/scenarios/engine"
 	"distsim/scenarios/internal/kit"
 	"distsim/sim"
 	"distsim/sim/history"

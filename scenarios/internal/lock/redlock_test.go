@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/internal/testlevel"
-	"distsim/scenarios/engine"
-	"distsim/scenarios/internal/scenariotest"
-	"distsim/sim/simtest/sweep"
+	"distsim/internal/dev/scenariotest"
+	"distsim/internal/dev/sweep"
+	"distsim/internal/dev/testlevel"
+	"distsim/internal/hunt/engine"
 )
 
 // What the scripts draw is sound and inside the fault model, for every size.

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"distsim/scenarios/engine"
+	"distsim/internal/hunt/engine"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 )

@@ -4,11 +4,11 @@ import (
 	"fmt"
 	"time"
 
+	"distsim/internal/hunt/engine"
+	"distsim/internal/run"
 	"distsim/nodes/lock"
-	"distsim/scenarios/engine"
 	"distsim/scenarios/internal/kit"
 	"distsim/sim"
-	"distsim/sim/run"
 )
 
 // holderKnows is the property of lock.HolderKnows.

@@ -3,9 +3,9 @@ package lock
 import (
 	"testing"
 
-	"distsim/scenarios/engine"
-	"distsim/scenarios/internal/scenariotest"
-	"distsim/sim/run"
+	"distsim/internal/dev/scenariotest"
+	"distsim/internal/hunt/engine"
+	"distsim/internal/run"
 )
 
 // A client that gives up a release keeps its session.

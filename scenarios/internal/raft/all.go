@@ -1,7 +1,7 @@
 // Package raft has the scenarios on Raft and its broken relatives: elections, quorums, reads, membership and snapshots.
 package raft
 
-import "distsim/scenarios/engine"
+import "distsim/internal/hunt/engine"
 
 // All lists the scenarios in the order of the catalog.
 func All() []*engine.Scenario {

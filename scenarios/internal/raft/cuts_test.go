@@ -5,13 +5,13 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/dev/scenariotest"
+	"distsim/internal/dev/sweep"
+	"distsim/internal/hunt/engine"
 	"distsim/nodes/kv"
 	"distsim/nodes/raft"
-	"distsim/scenarios/engine"
 	"distsim/scenarios/internal/kit"
-	"distsim/scenarios/internal/scenariotest"
 	"distsim/sim"
-	"distsim/sim/simtest/sweep"
 )
 
 // someLinks is a plan in which two servers reach only a part of the three others, for good.

@@ -4,8 +4,8 @@ import (
 	"context"
 	"testing"
 
-	"distsim/scenarios/engine"
-	"distsim/sim/run"
+	"distsim/internal/hunt/engine"
+	"distsim/internal/run"
 )
 
 // A hunt that never had what the scenario demands is inconclusive, unless it was too short to tell.

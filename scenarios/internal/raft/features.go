@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/hunt/engine"
 	"distsim/nodes/kv"
 	"distsim/nodes/raft"
 	"distsim/nodes/raft/members"
-	"distsim/scenarios/engine"
 	"distsim/scenarios/internal/kit"
 	"distsim/sim"
 )

@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/internal/testlevel"
-	"distsim/scenarios/engine"
-	"distsim/scenarios/internal/scenariotest"
+	"distsim/internal/dev/scenariotest"
+	"distsim/internal/dev/testlevel"
+	"distsim/internal/hunt/engine"
 	"distsim/sim"
 	"distsim/sim/history/ops"
 )

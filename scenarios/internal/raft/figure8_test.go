@@ -5,10 +5,10 @@ import (
 	"testing"
 
 	"distsim/faults"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/scenariotest"
+	"distsim/internal/dev/testlevel"
+	"distsim/internal/hunt/engine"
 	"distsim/nodes/kv"
-	"distsim/scenarios/engine"
-	"distsim/scenarios/internal/scenariotest"
 	"distsim/sim"
 )
 

@@ -2,7 +2,7 @@ package raft
 
 import (
 	"distsim/checker"
-	"distsim/scenarios/engine"
+	"distsim/internal/hunt/engine"
 	"distsim/scenarios/internal/kit"
 	"distsim/sim"
 	"distsim/sim/history"

@@ -3,8 +3,8 @@ package raft
 import (
 	"testing"
 
-	"distsim/faults/planfile"
-	"distsim/scenarios/engine"
+	"distsim/internal/hunt/engine"
+	"distsim/internal/plan/planfile"
 )
 
 // The quorum needs a follower whose snapshot takes longer to arrive than a leader stays in office.

@@ -6,13 +6,13 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/internal/testlevel"
-	"distsim/scenarios/engine"
+	"distsim/internal/dev/scenariotest"
+	"distsim/internal/dev/sweep"
+	"distsim/internal/dev/testlevel"
+	"distsim/internal/hunt/engine"
 	"distsim/scenarios/internal/kit"
-	"distsim/scenarios/internal/scenariotest"
 	"distsim/sim"
 	"distsim/sim/history/ops"
-	"distsim/sim/simtest/sweep"
 )
 
 // Experiment 2: keyed identities make shrinking work. When a fault is removed,

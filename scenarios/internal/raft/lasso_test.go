@@ -7,10 +7,10 @@ import (
 
 	"distsim/checker"
 	"distsim/faults"
+	"distsim/internal/dev/scenariotest"
+	"distsim/internal/hunt/engine"
 	"distsim/nodes/kv"
-	"distsim/scenarios/engine"
 	"distsim/scenarios/internal/kit"
-	"distsim/scenarios/internal/scenariotest"
 	"distsim/sim"
 	"distsim/sim/history/ops"
 )

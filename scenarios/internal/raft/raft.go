@@ -4,10 +4,10 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/hunt/engine"
 	"distsim/nodes/kv"
 	"distsim/nodes/raft"
 	"distsim/nodes/raft/quorum"
-	"distsim/scenarios/engine"
 	"distsim/scenarios/internal/kit"
 	"distsim/sim"
 	"distsim/sim/history/ops"

@@ -1,10 +1,10 @@
 package raft
 
 import (
+	"distsim/internal/hunt/engine"
 	"distsim/nodes/kv"
 	"distsim/nodes/raft"
 	"distsim/nodes/raft/members"
-	"distsim/scenarios/engine"
 	"distsim/scenarios/internal/kit"
 	"distsim/sim"
 )

@@ -3,9 +3,9 @@ package raft
 import (
 	"slices"
 
-	"distsim/scenarios/engine"
+	"distsim/internal/hunt/engine"
+	"distsim/internal/run"
 	"distsim/scenarios/internal/kit"
-	"distsim/sim/run"
 )
 
 // snapshotMarks are what servers come to that take snapshots.

@@ -7,12 +7,12 @@ import (
 	"testing"
 
 	"distsim/faults"
-	"distsim/internal/testlevel"
-	"distsim/scenarios/engine"
+	"distsim/internal/dev/scenariotest"
+	"distsim/internal/dev/testlevel"
+	"distsim/internal/explain/causes"
+	"distsim/internal/hunt/engine"
+	"distsim/internal/shrink/reduce"
 	"distsim/scenarios/internal/kit"
-	"distsim/scenarios/internal/scenariotest"
-	"distsim/sim/run/causes"
-	"distsim/sim/run/reduce"
 )
 
 func TestSweepSplitBrainOfEverySize(t *testing.T) {

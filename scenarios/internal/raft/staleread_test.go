@@ -7,10 +7,10 @@ import (
 	"testing"
 
 	"distsim/faults"
-	"distsim/internal/testlevel"
-	"distsim/scenarios/engine"
+	"distsim/internal/dev/scenariotest"
+	"distsim/internal/dev/testlevel"
+	"distsim/internal/hunt/engine"
 	"distsim/scenarios/internal/kit"
-	"distsim/scenarios/internal/scenariotest"
 )
 
 // Over the same faults a leader that answers from memory gives old values in

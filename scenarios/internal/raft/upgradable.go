@@ -1,8 +1,8 @@
 package raft
 
 import (
+	"distsim/internal/hunt/engine"
 	"distsim/nodes/kv"
-	"distsim/scenarios/engine"
 )
 
 // upgradable gives the servers of a scripted scenario the second build that its fault model names. The

@@ -3,12 +3,12 @@ package raft
 import (
 	"testing"
 
-	"distsim/checker/explain"
 	"distsim/faults"
-	"distsim/internal/testlevel"
-	"distsim/scenarios/engine"
+	"distsim/internal/describe/causalslice"
+	"distsim/internal/dev/scenariotest"
+	"distsim/internal/dev/testlevel"
+	"distsim/internal/hunt/engine"
 	"distsim/scenarios/internal/kit"
-	"distsim/scenarios/internal/scenariotest"
 	"distsim/sim"
 )
 
@@ -24,11 +24,11 @@ func TestWhySlicesAreSmallAndTrue(t *testing.T) {
 				t.Errorf("seed %d: %s is not violated", seed, p.Name)
 				continue
 			}
-			start := explain.OfViolation(p.Violation)
+			start := causalslice.OfViolation(p.Violation)
 			if p.Name == kit.Linearizable {
-				start = explain.OfHistory(p.Ops)
+				start = causalslice.OfHistory(p.Ops)
 			}
-			slice := explain.Slice(run.World.Trace(), start)
+			slice := causalslice.Slice(run.World.Trace(), start)
 			cut := cutMessages(run.World.Trace(), slice, "primary.Heartbeat")
 			writes := cutMessages(run.World.Trace(), slice, "primary.Replicate")
 			n := run.World.Trace().Len
@@ -47,7 +47,7 @@ func TestWhySlicesAreSmallAndTrue(t *testing.T) {
 
 // cutMessages counts the messages of a type between servers that a slice says
 // were cut.
-func cutMessages(tr *sim.Trace, slice explain.Result, name string) int {
+func cutMessages(tr *sim.Trace, slice causalslice.Result, name string) int {
 	n := 0
 	for _, item := range slice.Records {
 		r := tr.At(item.Seq)

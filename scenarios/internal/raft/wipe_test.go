@@ -6,11 +6,11 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/scenariotest"
+	"distsim/internal/dev/testlevel"
+	"distsim/internal/hunt/engine"
 	"distsim/nodes/raft/quorum"
-	"distsim/scenarios/engine"
 	"distsim/scenarios/internal/kit"
-	"distsim/scenarios/internal/scenariotest"
 	"distsim/sim"
 )
 

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
+	"distsim/internal/hunt/engine"
 	"distsim/nodes/kv"
-	"distsim/scenarios/engine"
 	"distsim/scenarios/internal/kit"
 	"distsim/sim"
 )

@@ -2,7 +2,7 @@
 package shard
 
 import (
-	"distsim/scenarios/engine"
+	"distsim/internal/hunt/engine"
 	"distsim/scenarios/internal/kit"
 )
 

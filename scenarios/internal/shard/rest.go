@@ -1,8 +1,8 @@
 package shard
 
 import (
+	"distsim/internal/hunt/engine"
 	"distsim/nodes/shard"
-	"distsim/scenarios/engine"
 	"distsim/scenarios/internal/kit"
 	"distsim/sim"
 )

@@ -3,9 +3,9 @@ package shard
 import (
 	"testing"
 
-	"distsim/scenarios/engine"
-	"distsim/scenarios/internal/scenariotest"
-	"distsim/sim/run"
+	"distsim/internal/dev/scenariotest"
+	"distsim/internal/hunt/engine"
+	"distsim/internal/run"
 )
 
 // The old owner never drops a shard that has moved.

@@ -7,10 +7,10 @@ import (
 
 	"distsim/checker"
 	"distsim/checker/spec"
+	"distsim/internal/hunt/engine"
 	"distsim/nodes/kv"
 	"distsim/nodes/shard"
 	"distsim/nodes/twopc"
-	"distsim/scenarios/engine"
 	"distsim/scenarios/internal/kit"
 	"distsim/sim"
 	"distsim/sim/history"

@@ -3,9 +3,9 @@ package shard
 import (
 	"time"
 
+	"distsim/internal/hunt/engine"
 	"distsim/nodes/shard"
 	"distsim/nodes/twopc"
-	"distsim/scenarios/engine"
 	"distsim/scenarios/internal/kit"
 	"distsim/sim"
 	"distsim/sim/history/ops"

@@ -4,7 +4,7 @@ import (
 	"context"
 	"testing"
 
-	"distsim/scenarios/engine"
+	"distsim/internal/hunt/engine"
 )
 
 // A leader that is busy for 1 ms with each message answers 300 users a second at once, and leaves most

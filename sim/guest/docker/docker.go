@@ -19,8 +19,8 @@ import (
 	"distsim/internal/guests"
 	"distsim/internal/guests/container"
 	"distsim/internal/guests/oci"
+	"distsim/internal/guests/process"
 	"distsim/sim/guest"
-	"distsim/sim/guest/internal/process"
 )
 
 // An Image names a container image for linux/amd64, and says how to run it.

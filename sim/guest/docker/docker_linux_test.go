@@ -11,12 +11,12 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/guests"
-	"distsim/internal/guests/oci/ocitest"
+	"distsim/internal/run"
 	"distsim/sim"
 	"distsim/sim/guest"
 	"distsim/sim/guest/docker"
-	"distsim/sim/run"
 	"distsim/sim/simtest"
+	"distsim/testdata/generators/ocitest"
 )
 
 var file = ocitest.File

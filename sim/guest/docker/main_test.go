@@ -3,7 +3,7 @@ package docker_test
 import (
 	"testing"
 
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 )
 
 func TestMain(m *testing.M) {

@@ -8,10 +8,10 @@ import (
 	"strings"
 	"sync"
 
+	"distsim/internal/guests/mounts"
+	"distsim/internal/guests/tracer"
 	"distsim/internal/lazyregexp"
 	"distsim/sim/guest"
-	"distsim/sim/guest/internal/mounts"
-	"distsim/sim/guest/internal/tracer"
 )
 
 // archivePath is where a node has its class archive. It is mounted, so no boot copies it, and no fault damages it.

@@ -12,7 +12,7 @@ import (
 	"strings"
 	"sync"
 
-	"distsim/sim/guest/internal/mounts"
+	"distsim/internal/guests/mounts"
 )
 
 // A classPath is that of a Java program.

@@ -1,10 +1,10 @@
 package challenge
 
 import (
-	"distsim/cmd/simctl/whatif"
+	"distsim/cmd/simctl/internal/whatif"
 	"distsim/faults"
+	"distsim/internal/run"
 	"distsim/sim"
-	"distsim/sim/run"
 )
 
 // All lists the challenges, the easiest first.

@@ -9,9 +9,9 @@ import (
 	"strings"
 
 	"distsim/cmd/simctl/internal/moves"
-	"distsim/cmd/simctl/whatif"
+	"distsim/cmd/simctl/internal/whatif"
+	"distsim/internal/run"
 	"distsim/sim"
-	"distsim/sim/run"
 )
 
 // Challenge is one task. Links contain its Name and Start, so those must not change.

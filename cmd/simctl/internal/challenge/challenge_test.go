@@ -7,10 +7,10 @@ import (
 	"testing"
 	"time"
 
-	"distsim/cmd/simctl/whatif"
+	"distsim/cmd/simctl/internal/whatif"
+	"distsim/internal/run"
 	"distsim/scenarios"
 	"distsim/sim"
-	"distsim/sim/run"
 )
 
 // student plays a script. Its steps are changes, moves without their times, "wait 1s", "until NODE FIELD VALUE",

@@ -6,10 +6,10 @@ import (
 
 	"distsim/cmd/simctl/internal/moves"
 	"distsim/faults"
+	"distsim/internal/run"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
-	"distsim/sim/run"
 )
 
 // termAt is the highest term of any server at an instant.

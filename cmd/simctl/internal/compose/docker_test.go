@@ -11,11 +11,11 @@ import (
 
 	"distsim/cmd/simctl/internal/compose/project"
 	"distsim/faults"
+	"distsim/internal/dev/semanticstest"
 	"distsim/internal/guests/guesttrace"
-	"distsim/internal/guests/oci/ocitest"
 	"distsim/internal/semantics"
-	"distsim/internal/semantics/semanticstest"
 	"distsim/sim"
+	"distsim/testdata/generators/ocitest"
 )
 
 // imaged is loaded for services that may run the image tools.

@@ -10,14 +10,14 @@ import (
 
 	"distsim/cmd/simctl/internal/compose/project"
 	"distsim/faults"
+	"distsim/internal/dev/semanticstest"
 	"distsim/internal/guests"
 	"distsim/internal/guests/checkpoints"
 	"distsim/internal/guests/oci"
-	"distsim/internal/guests/oci/ocitest"
 	"distsim/internal/semantics"
-	"distsim/internal/semantics/semanticstest"
 	"distsim/sim"
 	"distsim/sim/simtest"
+	"distsim/testdata/generators/ocitest"
 )
 
 const idleUser = "\n  user: {command: sleep 60, x-sim: {role: client}}"

@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"distsim/cmd/simctl/internal/compose/project"
-	"distsim/cmd/simctl/internal/files"
+	"distsim/internal/files"
 	"distsim/internal/guests/container"
 	"distsim/internal/guests/oci"
 )

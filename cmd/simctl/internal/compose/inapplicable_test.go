@@ -10,7 +10,7 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/doubt"
-	"distsim/internal/planning/matrix"
+	"distsim/internal/plan/matrix"
 	"distsim/sim"
 )
 

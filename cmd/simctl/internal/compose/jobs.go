@@ -8,8 +8,8 @@ import (
 	"distsim/faults"
 	"distsim/internal/advice"
 	"distsim/internal/hunt"
+	"distsim/internal/run"
 	"distsim/sim"
-	"distsim/sim/run"
 	"distsim/sim/simtest"
 )
 

@@ -10,10 +10,10 @@ import (
 
 	"distsim/cmd/simctl/internal/compose/project"
 	"distsim/faults"
+	"distsim/internal/dev/semanticstest"
+	"distsim/internal/run"
 	"distsim/internal/semantics"
-	"distsim/internal/semantics/semanticstest"
 	"distsim/sim"
-	"distsim/sim/run"
 	"distsim/sim/simtest"
 )
 

@@ -3,7 +3,7 @@ package compose
 import (
 	"testing"
 
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 )
 
 func TestMain(m *testing.M) {

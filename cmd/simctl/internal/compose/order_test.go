@@ -10,8 +10,8 @@ import (
 
 	"distsim/cmd/simctl/internal/compose/project"
 	"distsim/faults"
+	"distsim/internal/run"
 	"distsim/sim"
-	"distsim/sim/run"
 	"distsim/sim/simtest"
 )
 

@@ -14,10 +14,10 @@ import (
 	"distsim/cmd/simctl/internal/compose/project"
 	"distsim/faults"
 	"distsim/internal/doubt"
+	"distsim/internal/run"
 	"distsim/internal/semantics"
+	"distsim/internal/shrink/reduce"
 	"distsim/sim/history"
-	"distsim/sim/run"
-	"distsim/sim/run/reduce"
 	"distsim/sim/simtest"
 )
 

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"distsim/cmd/simctl/internal/compose/project"
+	"distsim/internal/dev/semanticstest"
 	"distsim/internal/semantics"
-	"distsim/internal/semantics/semanticstest"
 )
 
 // clientLinesOf returns what the service user prints under a version of the semantics.

@@ -9,8 +9,8 @@ import (
 	"distsim/internal/guests"
 	"distsim/internal/guests/checkpoints"
 	"distsim/internal/hunt"
+	"distsim/internal/run"
 	"distsim/sim"
-	"distsim/sim/run"
 )
 
 // A store is a hunt.Store in the cache of boots.

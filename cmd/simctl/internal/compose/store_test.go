@@ -13,8 +13,8 @@ import (
 	"distsim/cmd/simctl/internal/compose/project"
 	"distsim/internal/guests/checkpoints"
 	"distsim/internal/hunt"
+	"distsim/internal/run"
 	"distsim/sim"
-	"distsim/sim/run"
 )
 
 const storedName, storedData = "baseline", "\x00some\x00data"

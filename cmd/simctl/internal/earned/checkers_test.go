@@ -10,8 +10,8 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/internal/checking/witness"
-	"distsim/internal/testlevel"
+	"distsim/internal/check/witness"
+	"distsim/internal/dev/testlevel"
 	"distsim/sim"
 	"distsim/sim/simtest"
 )

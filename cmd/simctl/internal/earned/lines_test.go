@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"distsim/internal/checking/jepsen"
+	"distsim/internal/check/jepsen"
 	"distsim/sim/history"
 )
 

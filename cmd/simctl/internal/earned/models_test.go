@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 	"distsim/sim/simtest"
 )
 

@@ -14,7 +14,7 @@ import (
 
 	"distsim/cmd/simctl/internal/explaineval/score"
 	"distsim/cmd/simctl/internal/explaineval/variants"
-	"distsim/cmd/simctl/zoo"
+	"distsim/internal/zoo"
 	"distsim/scenarios"
 )
 

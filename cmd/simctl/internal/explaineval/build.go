@@ -10,9 +10,9 @@ import (
 	"strings"
 
 	"distsim/cmd/simctl/internal/explaineval/variants"
-	"distsim/cmd/simctl/internal/files"
 	"distsim/cmd/simctl/internal/instrument"
 	"distsim/internal/child"
+	"distsim/internal/files"
 	"distsim/internal/self"
 )
 

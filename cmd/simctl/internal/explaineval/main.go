@@ -34,8 +34,8 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"distsim/cmd/simctl/internal/explaineval/score"
-	"distsim/cmd/simctl/zoo"
 	"distsim/internal/child"
+	"distsim/internal/zoo"
 )
 
 const baseStride = 1_000_000 // between the first seeds of a bug's hunts

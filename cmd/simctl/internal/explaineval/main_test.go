@@ -12,8 +12,8 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/cmd/simctl/zoo"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
+	"distsim/internal/zoo"
 )
 
 func must[T any](v T, err error) T {

@@ -2,9 +2,9 @@ package failure
 
 import (
 	"distsim/cmd/simctl/internal/subject"
-	"distsim/sim/run"
-	"distsim/sim/run/account"
-	"distsim/sim/run/outline"
+	"distsim/internal/explain/account"
+	"distsim/internal/explain/outline"
+	"distsim/internal/run"
 )
 
 // Account lists the steps of a run that violates a property; see account.Of.

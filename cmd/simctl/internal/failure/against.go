@@ -7,12 +7,12 @@ import (
 
 	"distsim/cmd/simctl/internal/subject"
 	"distsim/faults"
-	"distsim/faults/shrink"
-	"distsim/internal/failure/analysis"
-	"distsim/sim/run/reduce"
-	"distsim/sim/run/triage"
-	"distsim/sim/transcript/compare"
-	"distsim/sim/transcript/portable"
+	"distsim/internal/describe/compare"
+	"distsim/internal/describe/portable"
+	"distsim/internal/report/analysis"
+	"distsim/internal/report/triage"
+	"distsim/internal/shrink"
+	"distsim/internal/shrink/reduce"
 )
 
 // A Comparison is how the small run goes without the bug.

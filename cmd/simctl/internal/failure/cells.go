@@ -3,10 +3,10 @@ package failure
 import (
 	"slices"
 
-	"distsim/faults/planfile"
-	"distsim/internal/planning/matrix"
+	"distsim/internal/plan/matrix"
+	"distsim/internal/plan/planfile"
+	"distsim/internal/text/escape"
 	"distsim/scenarios"
-	"distsim/sim/input/escape"
 )
 
 // saveCells writes the plans of the further failures in the batches of a fault matrix, and names its plan in each cell that has failed.

@@ -11,19 +11,19 @@ import (
 	"os"
 	"path/filepath"
 
-	"distsim/cmd/simctl/internal/files"
 	"distsim/cmd/simctl/internal/subject"
 	"distsim/faults"
-	"distsim/faults/shrink"
 	"distsim/internal/delve"
-	"distsim/internal/failure/analysis"
-	"distsim/internal/failure/shrunk"
+	"distsim/internal/explain/account"
+	"distsim/internal/explain/causes"
+	"distsim/internal/files"
+	"distsim/internal/report/analysis"
+	"distsim/internal/report/shrunk"
+	"distsim/internal/report/triage"
+	"distsim/internal/run"
+	"distsim/internal/shrink"
+	"distsim/internal/shrink/reduce"
 	"distsim/scenarios"
-	"distsim/sim/run"
-	"distsim/sim/run/account"
-	"distsim/sim/run/causes"
-	"distsim/sim/run/reduce"
-	"distsim/sim/run/triage"
 )
 
 // Options select the steps of Process.

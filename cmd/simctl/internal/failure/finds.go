@@ -8,13 +8,13 @@ import (
 	"path/filepath"
 	"sync"
 
-	"distsim/cmd/simctl/internal/files"
 	"distsim/cmd/simctl/internal/subject"
-	"distsim/faults/planfile"
-	"distsim/faults/shrink"
+	"distsim/internal/files"
+	"distsim/internal/plan/planfile"
+	"distsim/internal/run"
+	"distsim/internal/shrink"
+	"distsim/internal/shrink/reduce"
 	"distsim/scenarios"
-	"distsim/sim/run"
-	"distsim/sim/run/reduce"
 )
 
 // Finds are the plans of a hunt: each is written when it is found, and once more at the end if that failed.

@@ -8,13 +8,13 @@ import (
 	"time"
 
 	"distsim/cmd/simctl/internal/subject"
-	"distsim/internal/failure/analysis"
-	"distsim/internal/failure/cause"
 	"distsim/internal/hunt"
-	"distsim/sim/run/certify"
-	"distsim/sim/run/reduce"
-	"distsim/sim/run/triage"
-	"distsim/sim/transcript/phrase"
+	"distsim/internal/report/analysis"
+	"distsim/internal/report/cause"
+	"distsim/internal/report/certify"
+	"distsim/internal/report/triage"
+	"distsim/internal/shrink/reduce"
+	"distsim/internal/text/phrase"
 )
 
 // A Fix is the evidence on whether a change has fixed the failure of a plan.

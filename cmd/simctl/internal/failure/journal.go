@@ -16,14 +16,14 @@ import (
 	"time"
 
 	"distsim/cmd/internal/guestbuild"
-	"distsim/cmd/simctl/internal/files"
 	"distsim/cmd/simctl/internal/subject"
+	"distsim/internal/files"
 	"distsim/internal/hunt"
 	"distsim/internal/lazyregexp"
+	"distsim/internal/run"
+	"distsim/internal/text/escape"
+	"distsim/internal/text/limited"
 	"distsim/scenarios"
-	"distsim/sim/input/escape"
-	"distsim/sim/input/limited"
-	"distsim/sim/run"
 )
 
 // journalVersion is the format that this build writes and reads.

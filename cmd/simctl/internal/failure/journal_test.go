@@ -5,7 +5,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"distsim/cmd/simctl/internal/files"
+	"distsim/internal/files"
 	"distsim/internal/hunt"
 	"distsim/scenarios"
 )

@@ -9,9 +9,9 @@ import (
 	"net/url"
 	"slices"
 
-	"distsim/cmd/simctl/internal/files"
-	"distsim/internal/planning/matrix"
-	"distsim/sim/run/page"
+	"distsim/internal/files"
+	"distsim/internal/plan/matrix"
+	"distsim/internal/report/page"
 )
 
 var (

@@ -9,10 +9,10 @@ import (
 	"strings"
 
 	"distsim/internal/hunt"
-	"distsim/internal/planning/matrix"
+	"distsim/internal/plan/matrix"
+	"distsim/internal/text/limited"
 	"distsim/internal/text/textfile"
 	"distsim/scenarios"
-	"distsim/sim/input/limited"
 )
 
 // Merge adds up the reports that the shards of one test have printed as JSON.

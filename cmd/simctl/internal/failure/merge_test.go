@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"distsim/internal/planning/matrix"
+	"distsim/internal/plan/matrix"
 	"distsim/scenarios"
 )
 

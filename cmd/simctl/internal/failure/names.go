@@ -12,9 +12,9 @@ import (
 	"path/filepath"
 	"strings"
 
-	"distsim/cmd/simctl/internal/files"
+	"distsim/internal/files"
 	"distsim/internal/lazyregexp"
-	"distsim/sim/input/limited"
+	"distsim/internal/text/limited"
 )
 
 // numbered is NAME, NAME.2, and so on.

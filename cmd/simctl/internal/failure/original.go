@@ -6,10 +6,10 @@ import (
 	"slices"
 
 	"distsim/cmd/simctl/internal/subject"
-	"distsim/internal/failure/cause"
 	"distsim/internal/hunt"
-	"distsim/sim/run"
-	"distsim/sim/run/reduce"
+	"distsim/internal/report/cause"
+	"distsim/internal/run"
+	"distsim/internal/shrink/reduce"
 )
 
 // Original is how the original of a shrunk plan ends.

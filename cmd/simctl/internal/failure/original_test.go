@@ -9,8 +9,8 @@ import (
 	"testing"
 
 	"distsim/checker"
-	"distsim/sim/run"
-	"distsim/sim/run/certify"
+	"distsim/internal/report/certify"
+	"distsim/internal/run"
 )
 
 func TestOnlyAnOriginalThatPassesOrIsKnownLeavesAFix(t *testing.T) {

@@ -7,15 +7,15 @@ import (
 	"path/filepath"
 	"strings"
 
-	"distsim/checker/story"
-	"distsim/cmd/simctl/internal/files"
 	"distsim/cmd/simctl/internal/subject"
-	"distsim/faults/planfile"
+	"distsim/internal/describe/story"
+	"distsim/internal/explain/outline"
+	"distsim/internal/files"
+	"distsim/internal/plan/planfile"
+	"distsim/internal/report/page"
+	"distsim/internal/run"
+	"distsim/internal/shrink/reduce"
 	"distsim/scenarios"
-	"distsim/sim/run"
-	"distsim/sim/run/outline"
-	"distsim/sim/run/page"
-	"distsim/sim/run/reduce"
 )
 
 // PageKind is that of all HTML reports and their indexes.

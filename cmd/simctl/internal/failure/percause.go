@@ -10,10 +10,10 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"distsim/cmd/simctl/internal/files"
+	"distsim/internal/files"
+	"distsim/internal/report/page"
+	"distsim/internal/shrink/reduce"
 	"distsim/scenarios"
-	"distsim/sim/run/page"
-	"distsim/sim/run/reduce"
 )
 
 // maxCauses bounds the work of --shrink and --html when every failure reads differently.

@@ -8,11 +8,11 @@ import (
 	"distsim/checker"
 	"distsim/cmd/simctl/internal/subject"
 	"distsim/faults"
-	"distsim/faults/planfile"
-	"distsim/internal/failure/cause"
 	"distsim/internal/hunt"
+	"distsim/internal/plan/planfile"
+	"distsim/internal/report/cause"
+	"distsim/internal/run"
 	"distsim/scenarios"
-	"distsim/sim/run"
 )
 
 // nearbyWork is about five seconds of CPU time, for the variants of one saved plan.

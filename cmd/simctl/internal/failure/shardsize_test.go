@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"distsim/sim/input/limited"
+	"distsim/internal/text/limited"
 )
 
 func TestAHugeShardIsRefused(t *testing.T) {

@@ -16,8 +16,8 @@ import (
 	"strings"
 
 	"distsim/internal/self"
+	"distsim/internal/text/phrase"
 	"distsim/sim/run/probe"
-	"distsim/sim/transcript/phrase"
 )
 
 // File returns src with probes at the start of each function, case and loop body, and for both outcomes of

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 )
 
 // windows has a byte order mark, CRLF inside a raw string that ends a condition, and no final newline.

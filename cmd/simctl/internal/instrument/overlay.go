@@ -5,7 +5,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"distsim/cmd/simctl/internal/files"
+	"distsim/internal/files"
 )
 
 // Package names the files of one package that get probes.

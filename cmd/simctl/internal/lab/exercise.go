@@ -13,7 +13,7 @@ import (
 	"strings"
 
 	"distsim/internal/lazyregexp"
-	"distsim/sim/input/limited"
+	"distsim/internal/text/limited"
 )
 
 // maxFile bounds each file that is read from an exercise or a submission.

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"strings"
 
-	"distsim/sim/input/escape"
-	"distsim/sim/transcript/phrase"
+	"distsim/internal/text/escape"
+	"distsim/internal/text/phrase"
 )
 
 // Explain is a result as a student reads it: the failure, and then the verdict.

@@ -16,9 +16,9 @@ import (
 	"time"
 
 	"distsim/cmd/simctl/internal/lab/watch"
-	"distsim/cmd/simctl/internal/sources"
 	"distsim/internal/child"
 	"distsim/internal/lazyregexp"
+	"distsim/internal/sources"
 )
 
 // DefaultTimeout is how long the tests of one submission may run.

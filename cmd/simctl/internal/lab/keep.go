@@ -7,8 +7,8 @@ import (
 	"path/filepath"
 	"strings"
 
-	"distsim/cmd/simctl/internal/files"
-	"distsim/sim/run/page"
+	"distsim/internal/files"
+	"distsim/internal/report/page"
 )
 
 // keepFailure copies the plans, and then the reports, from the folder of a plan in temp to the submission in dir.

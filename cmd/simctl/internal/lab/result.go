@@ -5,7 +5,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"distsim/sim/input/escape"
+	"distsim/internal/text/escape"
 )
 
 // A Verdict says how the check of a submission has ended.

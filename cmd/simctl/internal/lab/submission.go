@@ -17,7 +17,7 @@ import (
 	"strings"
 
 	"distsim/internal/lazyregexp"
-	"distsim/sim/input/limited"
+	"distsim/internal/text/limited"
 )
 
 var moduleLine = lazyregexp.New(`(?m)^module[ \t]+"?([\w.~/-]+)"?`)

@@ -10,9 +10,9 @@ import (
 	"path"
 	"path/filepath"
 
-	"distsim/cmd/simctl/internal/sources"
 	"distsim/internal/child"
 	"distsim/internal/self"
+	"distsim/internal/sources"
 )
 
 // Write makes a module in a folder that is new or empty: the task, the skeleton and its test.

@@ -10,13 +10,13 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/advice"
+	"distsim/internal/dev/sweep"
 	"distsim/internal/evidence"
 	"distsim/internal/hunt"
-	"distsim/internal/planning/matrix"
+	"distsim/internal/plan/matrix"
+	"distsim/internal/run"
 	"distsim/sim"
-	"distsim/sim/run"
 	"distsim/sim/simtest"
-	"distsim/sim/simtest/sweep"
 )
 
 func moving() *subject {

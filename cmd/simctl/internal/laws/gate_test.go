@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 )
 
 // A law that ranges over the corpus runs in the gate on each kind of subject: Go guests, a native server and a Compose

@@ -8,18 +8,18 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/checker/story"
 	"distsim/faults"
+	"distsim/internal/describe/story"
+	"distsim/internal/dev/semanticstest"
+	"distsim/internal/dev/sweep"
 	"distsim/internal/hunt"
-	"distsim/internal/planning/matrix"
-	"distsim/internal/planning/recovery"
+	"distsim/internal/plan/matrix"
+	"distsim/internal/plan/recovery"
+	"distsim/internal/run"
 	"distsim/internal/semantics"
-	"distsim/internal/semantics/semanticstest"
 	"distsim/sim"
 	"distsim/sim/guest"
-	"distsim/sim/run"
 	"distsim/sim/simtest"
-	"distsim/sim/simtest/sweep"
 )
 
 // inbox has a subscription, a blocking pop, and a pool that is too large to measure. No restart repairs it.

@@ -6,15 +6,15 @@ import (
 	"slices"
 	"testing"
 
+	"distsim/internal/dev/sweep"
+	"distsim/internal/dev/testlevel"
 	"distsim/internal/hunt"
-	"distsim/internal/planning/matrix"
-	"distsim/internal/planning/recovery"
-	"distsim/internal/testlevel"
+	"distsim/internal/plan/matrix"
+	"distsim/internal/plan/recovery"
+	"distsim/internal/run"
 	"distsim/sim"
 	"distsim/sim/guest"
-	"distsim/sim/run"
 	"distsim/sim/simtest"
-	"distsim/sim/simtest/sweep"
 )
 
 // The fault matrix has an end. On a correct service every cell strikes, and passes.

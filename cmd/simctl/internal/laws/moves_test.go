@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"distsim/cmd/simctl/internal/moves"
+	"distsim/internal/dev/sweep"
+	"distsim/internal/run"
 	"distsim/sim"
-	"distsim/sim/run"
-	"distsim/sim/simtest/sweep"
 )
 
 // Moves made by hand keep the past and replay from a file, and a correct service passes them.

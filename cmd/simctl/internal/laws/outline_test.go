@@ -7,15 +7,15 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/checker/story"
+	"distsim/internal/describe/story"
+	"distsim/internal/dev/evidencetest"
 	"distsim/internal/dev/outlinetest"
-	"distsim/internal/evidence/evidencetest"
-	"distsim/internal/guests/tracetest"
+	"distsim/internal/dev/testlevel"
+	"distsim/internal/explain/outline"
 	"distsim/internal/hunt"
-	"distsim/internal/testlevel"
-	"distsim/sim/run"
-	"distsim/sim/run/outline"
-	"distsim/sim/run/reduce"
+	"distsim/internal/run"
+	"distsim/internal/shrink/reduce"
+	"distsim/testdata/generators/tracetest"
 )
 
 // rerun has the bugs whose faults the gate tests by reruns, with parts of their outlines. They are of Go guests, a native

@@ -13,9 +13,9 @@ import (
 	"distsim/cmd/simctl/internal/compose"
 	"distsim/cmd/simctl/internal/compose/project"
 	"distsim/internal/advice"
-	"distsim/internal/guests/oci/ocitest"
 	"distsim/sim"
 	"distsim/sim/simtest"
+	"distsim/testdata/generators/ocitest"
 )
 
 const testdata = "../../../../testdata"

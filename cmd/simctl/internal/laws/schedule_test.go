@@ -8,12 +8,12 @@ import (
 	"testing"
 
 	"distsim/faults"
-	"distsim/internal/failure/cause"
-	"distsim/internal/planning/schedule"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/sweep"
+	"distsim/internal/dev/testlevel"
+	"distsim/internal/plan/schedule"
+	"distsim/internal/report/cause"
 	"distsim/sim"
 	"distsim/sim/simtest"
-	"distsim/sim/simtest/sweep"
 )
 
 // seedsWith returns the first seeds of a kind of test that have a theme.

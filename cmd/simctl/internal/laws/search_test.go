@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"distsim/internal/hunt"
-	"distsim/sim/run"
+	"distsim/internal/run"
 )
 
 // firstSeeds has a line with a failing seed for each bug.

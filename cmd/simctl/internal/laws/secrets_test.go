@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/sim/run"
+	"distsim/internal/run"
 )
 
 // keepsSecrets requires that no record of a run has a secret, in any encoding that the service uses.

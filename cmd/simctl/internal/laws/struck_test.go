@@ -9,13 +9,13 @@ import (
 	"strings"
 	"testing"
 
+	"distsim/internal/dev/sweep"
+	"distsim/internal/dev/testlevel"
 	"distsim/internal/hunt"
-	"distsim/internal/testlevel"
+	"distsim/internal/run"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
-	"distsim/sim/run"
-	"distsim/sim/simtest/sweep"
 )
 
 // A bug that has struck is reported. Each bug of the corpus marks, unseen by the checks, the moment at which it does

@@ -8,8 +8,8 @@ import (
 	"testing"
 
 	"distsim/internal/advice"
+	"distsim/internal/dev/testlevel"
 	"distsim/internal/hunt"
-	"distsim/internal/testlevel"
 	"distsim/sim"
 	"distsim/sim/simtest"
 )

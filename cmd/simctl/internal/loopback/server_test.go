@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"distsim/internal/child"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 )
 
 const asWorker = "LOOPBACK_TEST_WORKER"

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"distsim/internal/child"
-	"distsim/sim/run"
+	"distsim/internal/run"
 )
 
 const (

@@ -6,9 +6,9 @@ import (
 	"slices"
 
 	"distsim/checker"
+	"distsim/internal/text/phrase"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
-	"distsim/sim/transcript/phrase"
 )
 
 // counter is g-counter or pn-counter. Its deltas go from least to 4.

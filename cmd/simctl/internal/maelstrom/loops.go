@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"distsim/checker"
+	"distsim/internal/text/phrase"
 	"distsim/sim"
 	"distsim/sim/history"
-	"distsim/sim/transcript/phrase"
 )
 
 // Handling a message takes no virtual time, so work that never ends would make a run very slow. Maelstrom accepts

@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"distsim/checker"
+	"distsim/internal/text/phrase"
 	"distsim/sim"
 	"distsim/sim/history"
-	"distsim/sim/transcript/phrase"
 )
 
 // Maelstrom wants one success of each type of request. A correct program can lack it by bad luck: no random cas

@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"distsim/checker"
+	"distsim/internal/text/phrase"
 	"distsim/scenarios"
 	"distsim/sim"
 	"distsim/sim/history"
-	"distsim/sim/transcript/phrase"
 )
 
 // extra begins the names of the properties that Maelstrom does not check.

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/run"
 	"distsim/sim"
-	"distsim/sim/run"
 )
 
 // injected is a fault of the plan as the trace shows it. One that waits for a trigger begins later than its entry says.

@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/internal/planning/faultkind"
+	"distsim/internal/plan/faultkind"
+	"distsim/internal/run"
 	"distsim/sim"
-	"distsim/sim/run"
 )
 
 // aftermath is for how long the fault phase goes on after a move, at least.

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/internal/planning/faultkind"
-	"distsim/sim/run"
+	"distsim/internal/plan/faultkind"
+	"distsim/internal/run"
 )
 
 // Outside says why a move of a run is outside a fault model, alone or with the tolerated faults before it; nil: it is not.

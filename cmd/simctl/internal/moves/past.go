@@ -6,8 +6,8 @@ import (
 	"slices"
 	"sort"
 
+	"distsim/internal/run"
 	"distsim/sim"
-	"distsim/sim/run"
 )
 
 // Verify returns an error if the run after the move has another past, or if the move could not take effect in it.

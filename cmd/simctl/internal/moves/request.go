@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"distsim/faults"
-	"distsim/faults/planfile"
+	"distsim/internal/plan/planfile"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"

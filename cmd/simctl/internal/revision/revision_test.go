@@ -11,7 +11,7 @@ import (
 
 	"distsim/cmd/simctl/internal/revision"
 	"distsim/internal/child"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 )
 
 // files are contents by path.

@@ -10,9 +10,9 @@ import (
 
 	"distsim/cmd/simctl/internal/subject"
 	"distsim/faults"
+	"distsim/internal/hunt/remote"
+	"distsim/internal/run"
 	"distsim/scenarios"
-	"distsim/sim/run"
-	"distsim/sim/run/remote"
 )
 
 // mostOpen is how many builds have a process at a time.

@@ -20,7 +20,7 @@ import (
 	"strings"
 
 	"distsim/cmd/simctl/internal/subject"
-	"distsim/cmd/simctl/whatif"
+	"distsim/cmd/simctl/internal/whatif"
 	"distsim/scenarios"
 )
 

@@ -8,9 +8,9 @@ import (
 	"strconv"
 	"strings"
 
+	"distsim/cmd/simctl/internal/site/engine"
 	"distsim/cmd/simctl/internal/subject"
-	"distsim/cmd/simctl/site/engine"
-	"distsim/cmd/simctl/whatif"
+	"distsim/cmd/simctl/internal/whatif"
 	"distsim/faults"
 	"distsim/scenarios"
 )

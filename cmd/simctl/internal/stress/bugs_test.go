@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"distsim/internal/child"
-	"distsim/internal/testlevel"
-	"distsim/sim/simtest/sweep"
+	"distsim/internal/dev/sweep"
+	"distsim/internal/dev/testlevel"
 )
 
 func bugs(t *testing.T) *Package {

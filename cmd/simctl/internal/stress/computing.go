@@ -16,7 +16,7 @@ import (
 	"time"
 
 	"distsim/internal/guests"
-	"distsim/sim/run"
+	"distsim/internal/run"
 )
 
 // pairedSeeds is the number of those pairs. If pauses make no difference to a race that fails at the rate p, all pairs

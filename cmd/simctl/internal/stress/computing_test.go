@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/sim/simtest/sweep"
+	"distsim/internal/dev/sweep"
 )
 
 // checkedFailure returns the tally of a test's first failing seed without stalls, after the check for computing.

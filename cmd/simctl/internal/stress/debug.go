@@ -9,8 +9,8 @@ import (
 
 	"distsim/internal/delve"
 	"distsim/internal/guests/suite"
-	"distsim/sim/guest/testbinary"
-	"distsim/sim/run"
+	"distsim/internal/guests/testbinary"
+	"distsim/internal/run"
 )
 
 // Debug runs a test under Delve, which gets the terminal and stops at the start of the test. A debugger needs

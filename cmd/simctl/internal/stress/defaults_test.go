@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/sim/simtest/sweep"
+	"distsim/internal/dev/sweep"
 )
 
 func openWithDefaults(t *testing.T, name string) *Package {

@@ -8,7 +8,7 @@ import (
 
 	"distsim/internal/doubt"
 	"distsim/internal/lazyregexp"
-	"distsim/sim/transcript/phrase"
+	"distsim/internal/text/phrase"
 )
 
 // Doubts lists what the flags have named, although it was not tested. pattern is the value of --run.

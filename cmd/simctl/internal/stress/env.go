@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"distsim/sim/run"
+	"distsim/internal/run"
 )
 
 // ResolveEnv gives each NAME without a value that of this process.

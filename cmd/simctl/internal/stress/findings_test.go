@@ -11,8 +11,8 @@ import (
 	"testing"
 	"time"
 
+	"distsim/internal/dev/sweep"
 	"distsim/internal/guests/suite"
-	"distsim/sim/simtest/sweep"
 )
 
 // openWith builds a package of testdata.

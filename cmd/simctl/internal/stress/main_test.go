@@ -5,7 +5,7 @@ package stress
 import (
 	"testing"
 
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 )
 
 func TestMain(m *testing.M) {

@@ -9,7 +9,7 @@ import (
 
 	"distsim/internal/guests/suite"
 	"distsim/internal/lazyregexp"
-	"distsim/sim/run"
+	"distsim/internal/run"
 )
 
 // A miss is a place that a test has tried to reach, and where nothing simulated listens. On the real machine, a real

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"distsim/sim/simtest/sweep"
+	"distsim/internal/dev/sweep"
 )
 
 func TestSweepGoTestRunsOnlyWhatTheSimulatorHas(t *testing.T) {

@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"distsim/sim/simtest/sweep"
+	"distsim/internal/dev/sweep"
 )
 
 // openSource builds a test file as a module of its own.

@@ -15,7 +15,7 @@ import (
 	"testing"
 	"time"
 
-	"distsim/sim/simtest/sweep"
+	"distsim/internal/dev/sweep"
 )
 
 var builtServices = sync.OnceValues(func() (*Package, error) {

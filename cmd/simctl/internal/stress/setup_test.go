@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
+	"distsim/internal/dev/sweep"
 	"distsim/internal/guests/suite"
-	"distsim/sim/simtest/sweep"
 )
 
 func outputWith(t *testing.T, flags ServerFlags, test string) string {

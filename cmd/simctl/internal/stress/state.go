@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"distsim/internal/raftmirror"
+	"distsim/internal/check/raftmirror"
 )
 
 // stateNames are what --state can name. GetState gives the role and the term.

@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"distsim/sim/simtest/sweep"
+	"distsim/internal/dev/sweep"
 )
 
 var usual = Stalls{Longest: 5 * time.Millisecond}

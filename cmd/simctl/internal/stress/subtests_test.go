@@ -8,9 +8,9 @@ import (
 	"testing"
 	"time"
 
+	"distsim/internal/dev/sweep"
 	"distsim/internal/guests/suite"
-	"distsim/sim/run"
-	"distsim/sim/simtest/sweep"
+	"distsim/internal/run"
 )
 
 // resultsOf lists the result of a test, and those of its parts with the kinds of their failures.

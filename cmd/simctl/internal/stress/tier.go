@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"distsim/internal/guests/testbinary"
 	"distsim/internal/lazyregexp"
-	"distsim/sim/guest/testbinary"
 )
 
 // The values of Options.Tier. The code calls a test of the native tier traced, as native.go is about go test.

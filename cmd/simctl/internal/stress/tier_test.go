@@ -11,9 +11,9 @@ import (
 	"testing"
 	"time"
 
+	"distsim/internal/dev/sweep"
 	"distsim/internal/guests/suite"
-	"distsim/sim/guest/testbinary"
-	"distsim/sim/simtest/sweep"
+	"distsim/internal/guests/testbinary"
 )
 
 const processesModule = "testdata/processes"

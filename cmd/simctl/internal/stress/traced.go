@@ -11,9 +11,9 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/guests/suite"
+	"distsim/internal/guests/testbinary"
+	"distsim/internal/run"
 	"distsim/sim"
-	"distsim/sim/guest/testbinary"
-	"distsim/sim/run"
 )
 
 // A tracedBinary is the tests of a package, compiled for the native tier when the first one runs there.

@@ -14,7 +14,7 @@ import (
 	"distsim/internal/child"
 	"distsim/internal/guests/rewrite"
 	"distsim/internal/guests/suite"
-	"distsim/sim/guest/testbinary"
+	"distsim/internal/guests/testbinary"
 )
 
 // NoServer is the Options.Server with which not even those of a lab are watched.

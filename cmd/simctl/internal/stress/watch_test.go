@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/sim/simtest/sweep"
+	"distsim/internal/dev/sweep"
 )
 
 // openLab builds a package of testdata/lab.

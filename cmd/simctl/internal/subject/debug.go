@@ -9,13 +9,13 @@ import (
 	"os/signal"
 	"path/filepath"
 
-	"distsim/faults/planfile"
 	"distsim/internal/child"
 	"distsim/internal/delve"
+	"distsim/internal/plan/planfile"
+	"distsim/internal/run"
 	"distsim/internal/text/shell"
 	"distsim/scenarios"
 	"distsim/sim"
-	"distsim/sim/run"
 )
 
 // DebugGuest stops a Go guest of the plan under Delve, at a record. It returns the run as it is without a debugger.

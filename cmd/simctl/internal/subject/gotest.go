@@ -17,12 +17,12 @@ import (
 	"distsim/internal/child"
 	"distsim/internal/delve"
 	"distsim/internal/hunt"
+	"distsim/internal/hunt/remote"
 	"distsim/internal/lazyregexp"
+	"distsim/internal/run"
 	"distsim/internal/self"
 	"distsim/internal/text/shell"
 	"distsim/scenarios"
-	"distsim/sim/run"
-	"distsim/sim/run/remote"
 )
 
 // TestPrefix begins the name of a system that a go test defines: go-test/PACKAGE.TEST.
@@ -154,7 +154,7 @@ func (e *Env) startOther(ctx context.Context, dir string, env []string, test str
 	if err != nil {
 		return nil, fmt.Errorf("go cannot read that version: %w%s", err, repairIt)
 	}
-	if found, err := child.Go(ctx, dir, env, "list", "-find", "-e", "-f", "{{if .GoFiles}}{{.Name}}{{end}}", self.Prefix+"sim/simtest", self.Prefix+"sim/run/remote"); err == nil && found == "simtest" {
+	if found, err := child.Go(ctx, dir, env, "list", "-find", "-e", "-f", "{{if .GoFiles}}{{.Name}}{{end}}", self.Prefix+"sim/simtest", self.Prefix+"internal/hunt/remote"); err == nil && found == "simtest" {
 		return nil, fmt.Errorf("that version uses a distsim that is too old to run plans for simctl%s", repairIt)
 	}
 	host, err := remote.StartWith(ctx, env, dir, path, test)

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 )
 
 func TestPackageAboveAPlan(t *testing.T) {

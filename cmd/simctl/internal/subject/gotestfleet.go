@@ -15,9 +15,9 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/child"
+	"distsim/internal/hunt/remote"
+	"distsim/internal/run"
 	"distsim/scenarios"
-	"distsim/sim/run"
-	"distsim/sim/run/remote"
 )
 
 // FleetTest is cli.Kit.GoTest.

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"distsim/internal/child"
-	"distsim/sim/run/remote"
+	"distsim/internal/hunt/remote"
 )
 
 // startLimit is the default timeout of go test. A test may compile guests for minutes before it calls simtest.

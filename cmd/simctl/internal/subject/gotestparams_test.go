@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"distsim/faults"
+	"distsim/internal/run"
 	"distsim/scenarios"
-	"distsim/sim/run"
 )
 
 // protocolPlan is a plan of a go test of Raft that lists 3 and 5 nodes.

@@ -2,10 +2,10 @@ package subject
 
 import (
 	"distsim/checker/spec"
-	"distsim/internal/checking/jepsen"
+	"distsim/internal/check/jepsen"
+	"distsim/internal/run"
 	"distsim/nodes/snowflake"
 	"distsim/sim/history/ops"
-	"distsim/sim/run"
 )
 
 // exportedTypes are the inputs and outputs that some format of histories takes apart.

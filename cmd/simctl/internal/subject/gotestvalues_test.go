@@ -6,13 +6,13 @@ import (
 	"testing"
 
 	"distsim/checker/recorded"
-	"distsim/cmd/simctl/export"
+	"distsim/cmd/simctl/internal/export"
 	"distsim/faults"
-	"distsim/faults/planfile"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
+	"distsim/internal/hunt/remote"
+	"distsim/internal/plan/planfile"
+	"distsim/internal/run"
 	"distsim/scenarios"
-	"distsim/sim/run"
-	"distsim/sim/run/remote"
 )
 
 // histories is a run in each format of histories.

@@ -15,10 +15,10 @@ import (
 	"distsim/cmd/simctl/internal/maelstrom"
 	"distsim/cmd/simctl/internal/maelstrom/program"
 	"distsim/faults"
-	"distsim/faults/planfile"
+	"distsim/internal/plan/planfile"
+	"distsim/internal/text/escape"
 	"distsim/internal/text/shell"
 	"distsim/scenarios"
-	"distsim/sim/input/escape"
 )
 
 // BinEnv names the program that a plan of simctl maelstrom is to run, in place of its own.

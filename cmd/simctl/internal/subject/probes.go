@@ -9,13 +9,13 @@ import (
 	"runtime/debug"
 
 	"distsim/cmd/simctl/internal/instrument"
-	"distsim/cmd/simctl/internal/sources"
 	"distsim/faults"
-	"distsim/faults/planfile"
 	"distsim/internal/child"
+	"distsim/internal/explain/causes"
+	"distsim/internal/plan/planfile"
+	"distsim/internal/run"
+	"distsim/internal/sources"
 	"distsim/scenarios"
-	"distsim/sim/run"
-	"distsim/sim/run/causes"
 )
 
 // Probes ask for source lines in explanations. A go test is built with probes from the start. For a

@@ -10,13 +10,13 @@ import (
 	"slices"
 	"strings"
 
-	"distsim/cmd/simctl/internal/files"
 	"distsim/cmd/simctl/internal/instrument"
 	"distsim/cmd/simctl/internal/revision"
-	"distsim/cmd/simctl/internal/sources"
 	"distsim/faults"
 	"distsim/internal/delve"
+	"distsim/internal/files"
 	"distsim/internal/lazyregexp"
+	"distsim/internal/sources"
 	"distsim/internal/text/shell"
 	"distsim/scenarios"
 )

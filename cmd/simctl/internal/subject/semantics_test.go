@@ -9,10 +9,10 @@ import (
 
 	"distsim/cmd/simctl/internal/compose/project"
 	"distsim/faults"
+	"distsim/internal/dev/semanticstest"
+	"distsim/internal/run"
 	"distsim/internal/semantics"
-	"distsim/internal/semantics/semanticstest"
 	"distsim/sim"
-	"distsim/sim/run"
 )
 
 // recordedDigest is the digest that a run records for a project with a stop signal.

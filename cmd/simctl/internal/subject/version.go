@@ -13,16 +13,16 @@ import (
 	"strings"
 	"time"
 
-	"distsim/cmd/simctl/export"
-	"distsim/cmd/simctl/internal/files"
+	"distsim/cmd/simctl/internal/export"
 	"distsim/cmd/simctl/internal/revision"
 	"distsim/faults"
 	"distsim/internal/child"
+	"distsim/internal/describe/portable"
+	"distsim/internal/files"
+	"distsim/internal/run"
 	"distsim/internal/self"
+	"distsim/internal/shrink/reduce"
 	"distsim/scenarios"
-	"distsim/sim/run"
-	"distsim/sim/run/reduce"
-	"distsim/sim/transcript/portable"
 )
 
 // How long another build may take for a small run, and for one whose guests it has to compile first.

@@ -11,8 +11,8 @@ import (
 	"distsim/internal/doubt"
 	"distsim/internal/guests"
 	"distsim/internal/guests/stdio"
+	"distsim/internal/guests/stdionode"
 	"distsim/sim"
-	"distsim/sim/guest/stdionode"
 )
 
 // A Command is what to try.

@@ -9,5 +9,5 @@ import (
 
 // Contains reports whether a package is a part of the system layer.
 func Contains(path string) bool {
-	return strings.HasPrefix(path+"/", self.Prefix+"sim/guest/internal/system/")
+	return strings.HasPrefix(path+"/", self.Prefix+"internal/guests/system/")
 }

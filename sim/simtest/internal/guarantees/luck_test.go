@@ -8,7 +8,7 @@ import (
 
 	"distsim/checker/spec"
 	"distsim/faults"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 	"distsim/sim"
 	"distsim/sim/simtest"
 )

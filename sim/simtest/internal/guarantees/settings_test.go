@@ -10,9 +10,9 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/dev/semanticstest"
+	"distsim/internal/dev/testlevel"
 	"distsim/internal/semantics"
-	"distsim/internal/semantics/semanticstest"
-	"distsim/internal/testlevel"
 	"distsim/sim"
 	"distsim/sim/simtest"
 )

@@ -5,11 +5,11 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/faults/planfile"
 	"distsim/internal/advice"
+	"distsim/internal/plan/planfile"
+	"distsim/internal/run"
+	"distsim/internal/shrink/reduce"
 	"distsim/sim"
-	"distsim/sim/run"
-	"distsim/sim/run/reduce"
 	"distsim/sim/simtest"
 )
 

@@ -8,11 +8,11 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/internal/planning/recovery"
+	"distsim/internal/plan/recovery"
+	"distsim/internal/run"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
-	"distsim/sim/run"
 )
 
 // Control is what the run without faults has shown.

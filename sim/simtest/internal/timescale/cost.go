@@ -8,9 +8,9 @@ import (
 
 	"distsim/internal/guests"
 	hold "distsim/internal/kernel/startup"
-	"distsim/internal/planning/schedule"
+	"distsim/internal/plan/schedule"
+	"distsim/internal/run"
 	"distsim/sim"
-	"distsim/sim/run"
 )
 
 // Cost is the work of a run of guests without faults; see guests.Account. The zero Cost has not been measured.

@@ -8,7 +8,7 @@ import (
 
 	"distsim/faults"
 	hold "distsim/internal/kernel/startup"
-	"distsim/internal/planning/schedule"
+	"distsim/internal/plan/schedule"
 	"distsim/sim"
 )
 

@@ -7,10 +7,10 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/guests"
-	"distsim/internal/planning/recovery"
+	"distsim/internal/plan/recovery"
+	"distsim/internal/run"
 	"distsim/sim"
 	"distsim/sim/history"
-	"distsim/sim/run"
 )
 
 // errGuests ends the run that watches timers before it begins: the kernel sees one timer for all of a guest's

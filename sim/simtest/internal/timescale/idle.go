@@ -4,8 +4,8 @@ import (
 	"reflect"
 	"time"
 
+	"distsim/internal/run"
 	"distsim/sim"
-	"distsim/sim/run"
 )
 
 // Idle is the types of messages that a protocol sends when it has had no faults and has no work.

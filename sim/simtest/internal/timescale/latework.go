@@ -9,10 +9,10 @@ import (
 	"distsim/checker"
 	"distsim/internal/doubt"
 	"distsim/internal/guests"
+	"distsim/internal/run"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
-	"distsim/sim/run"
 )
 
 // Delayed jobs, outboxes and batches do their work when the clients have ended. The run without faults finds out until when.

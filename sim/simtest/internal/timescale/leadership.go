@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"distsim/internal/guests"
-	"distsim/internal/planning/leading"
+	"distsim/internal/plan/leading"
 	"distsim/sim"
 )
 

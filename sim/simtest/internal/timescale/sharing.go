@@ -9,10 +9,10 @@ import (
 	"distsim/faults"
 	"distsim/internal/guests"
 	hold "distsim/internal/kernel/startup"
-	"distsim/internal/planning/schedule"
+	"distsim/internal/plan/schedule"
+	"distsim/internal/run"
 	"distsim/sim"
 	"distsim/sim/history"
-	"distsim/sim/run"
 )
 
 // controlSeed is that of the runs that measure, and the boot seed of the first seeds.

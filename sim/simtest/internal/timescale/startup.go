@@ -8,9 +8,9 @@ import (
 	"distsim/faults"
 	"distsim/internal/guests"
 	"distsim/internal/lazyregexp"
+	"distsim/internal/run"
 	"distsim/sim"
 	"distsim/sim/history"
-	"distsim/sim/run"
 )
 
 const (

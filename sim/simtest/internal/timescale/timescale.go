@@ -11,8 +11,8 @@ import (
 	"distsim/faults"
 	"distsim/internal/hunt/survey"
 	hold "distsim/internal/kernel/startup"
+	"distsim/internal/run"
 	"distsim/sim"
-	"distsim/sim/run"
 )
 
 // Scale is the few durations from which a test's other durations follow. A plan stores them as

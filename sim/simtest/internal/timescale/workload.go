@@ -3,8 +3,8 @@ package timescale
 import (
 	"time"
 
+	"distsim/internal/run"
 	"distsim/sim"
-	"distsim/sim/run"
 )
 
 // The limits of the run that looks for the end of a long workload. That run is all that clients which loop for ever cost.

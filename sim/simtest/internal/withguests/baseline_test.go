@@ -16,14 +16,14 @@ import (
 	"distsim/checker/service"
 	"distsim/faults"
 	"distsim/internal/advice"
-	"distsim/internal/failure/cause"
+	"distsim/internal/dev/semanticstest"
 	"distsim/internal/hunt"
+	"distsim/internal/report/cause"
+	"distsim/internal/run"
 	"distsim/internal/semantics"
-	"distsim/internal/semantics/semanticstest"
 	"distsim/sim"
 	"distsim/sim/guest"
 	"distsim/sim/history/ops"
-	"distsim/sim/run"
 	"distsim/sim/simtest"
 )
 

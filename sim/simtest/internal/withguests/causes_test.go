@@ -7,10 +7,10 @@ import (
 	"time"
 
 	"distsim/checker"
-	"distsim/internal/failure/cause"
+	"distsim/internal/report/cause"
+	"distsim/internal/run"
+	"distsim/internal/shrink/reduce"
 	"distsim/sim"
-	"distsim/sim/run"
-	"distsim/sim/run/reduce"
 )
 
 // Workers that get stuck in different ways fail the same audit.

@@ -14,14 +14,14 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/explain/causes"
+	"distsim/internal/report/triage"
+	"distsim/internal/run"
+	"distsim/internal/shrink/reduce"
 	"distsim/sim"
 	"distsim/sim/guest"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
-	"distsim/sim/run"
-	"distsim/sim/run/causes"
-	"distsim/sim/run/reduce"
-	"distsim/sim/run/triage"
 	"distsim/sim/simtest"
 )
 

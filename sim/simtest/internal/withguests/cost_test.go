@@ -15,7 +15,7 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/faults/planfile"
+	"distsim/internal/plan/planfile"
 	"distsim/internal/semantics"
 	"distsim/sim"
 	"distsim/sim/guest"

@@ -10,11 +10,11 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/report/certify"
+	"distsim/internal/run"
+	"distsim/internal/shrink/reduce"
 	"distsim/sim"
 	"distsim/sim/guest"
-	"distsim/sim/run"
-	"distsim/sim/run/certify"
-	"distsim/sim/run/reduce"
 )
 
 // seats sells one seat in each round, to two buyers. Its argument says whether they check again under the lock.

@@ -15,12 +15,12 @@ import (
 
 	"distsim/checker"
 	"distsim/checker/service"
-	"distsim/checker/story"
 	"distsim/faults"
+	"distsim/internal/describe/story"
+	"distsim/internal/run"
 	"distsim/sim"
 	"distsim/sim/guest"
 	"distsim/sim/history/ops"
-	"distsim/sim/run"
 )
 
 // outage crashes some servers for 100 ms, at a time in milliseconds.

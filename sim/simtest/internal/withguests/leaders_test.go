@@ -12,10 +12,10 @@ import (
 
 	"distsim/checker/spec"
 	"distsim/faults"
-	"distsim/internal/planning/leading"
-	"distsim/internal/planning/schedule"
+	"distsim/internal/dev/semanticstest"
+	"distsim/internal/plan/leading"
+	"distsim/internal/plan/schedule"
 	"distsim/internal/semantics"
-	"distsim/internal/semantics/semanticstest"
 	"distsim/sim"
 	"distsim/sim/guest"
 	"distsim/sim/simtest"

@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
+	"distsim/internal/dev/semanticstest"
 	"distsim/internal/semantics"
-	"distsim/internal/semantics/semanticstest"
 	"distsim/sim"
 	"distsim/sim/guest"
 	"distsim/sim/simtest"

@@ -5,7 +5,7 @@ package withguests
 import (
 	"testing"
 
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 )
 
 func TestMain(m *testing.M) {

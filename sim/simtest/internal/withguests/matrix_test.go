@@ -16,11 +16,11 @@ import (
 	"distsim/faults"
 	"distsim/internal/advice"
 	"distsim/internal/hunt"
-	"distsim/internal/planning/matrix"
-	"distsim/scenarios/engine"
+	"distsim/internal/hunt/engine"
+	"distsim/internal/plan/matrix"
+	"distsim/internal/run"
 	"distsim/sim"
 	"distsim/sim/guest"
-	"distsim/sim/run"
 	"distsim/sim/simtest"
 )
 

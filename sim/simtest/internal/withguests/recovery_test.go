@@ -17,14 +17,14 @@ import (
 	"distsim/faults"
 	"distsim/internal/advice"
 	"distsim/internal/doubt"
-	"distsim/internal/failure/cause"
 	"distsim/internal/hunt"
-	"distsim/internal/planning/matrix"
+	"distsim/internal/plan/matrix"
+	"distsim/internal/report/cause"
+	"distsim/internal/run"
 	"distsim/internal/semantics"
 	"distsim/sim"
 	"distsim/sim/guest"
 	"distsim/sim/history/ops"
-	"distsim/sim/run"
 	"distsim/sim/simtest"
 )
 

@@ -15,16 +15,16 @@ import (
 
 	"distsim/checker"
 	"distsim/checker/spec"
-	"distsim/checker/story"
 	"distsim/faults"
+	"distsim/internal/describe/story"
+	"distsim/internal/describe/transcript"
+	"distsim/internal/explain/causes"
+	"distsim/internal/report/page"
+	"distsim/internal/report/triage"
+	"distsim/internal/run"
+	"distsim/internal/shrink/reduce"
 	"distsim/sim"
-	"distsim/sim/run"
-	"distsim/sim/run/causes"
-	"distsim/sim/run/page"
-	"distsim/sim/run/reduce"
-	"distsim/sim/run/triage"
 	"distsim/sim/simtest"
-	"distsim/sim/transcript"
 )
 
 func config() simtest.Config {

@@ -10,11 +10,11 @@ import (
 
 	"distsim/checker/service"
 	"distsim/faults"
+	"distsim/internal/dev/semanticstest"
+	"distsim/internal/run"
 	"distsim/internal/semantics"
-	"distsim/internal/semantics/semanticstest"
 	"distsim/sim"
 	"distsim/sim/history/ops"
-	"distsim/sim/run"
 	"distsim/sim/simtest"
 )
 

@@ -17,12 +17,12 @@ import (
 	"distsim/checker"
 	"distsim/checker/service"
 	"distsim/faults"
-	"distsim/faults/shrink"
+	"distsim/internal/run"
+	"distsim/internal/shrink"
+	"distsim/internal/shrink/reduce"
 	"distsim/sim"
 	"distsim/sim/guest"
 	"distsim/sim/history/ops"
-	"distsim/sim/run"
-	"distsim/sim/run/reduce"
 )
 
 // Of eight faults only the crash of n1 matters, which is neither the first nor the last.

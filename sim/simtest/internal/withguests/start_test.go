@@ -15,9 +15,9 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/run"
 	"distsim/sim"
 	"distsim/sim/guest"
-	"distsim/sim/run"
 	"distsim/sim/simtest"
 )
 

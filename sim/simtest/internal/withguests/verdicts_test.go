@@ -14,13 +14,13 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/faults/planfile"
+	"distsim/internal/describe/transcript"
+	"distsim/internal/plan/planfile"
+	"distsim/internal/run"
 	"distsim/sim"
 	"distsim/sim/guest"
 	"distsim/sim/history/ops"
-	"distsim/sim/run"
 	"distsim/sim/simtest"
-	"distsim/sim/transcript"
 )
 
 // leaky takes a token for each connection, and never returns one. Its argument is how many it has.

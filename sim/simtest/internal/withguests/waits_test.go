@@ -12,18 +12,18 @@ import (
 	"testing"
 	"time"
 
-	"distsim/checker/story"
 	"distsim/faults"
+	"distsim/internal/describe/story"
+	"distsim/internal/dev/evidencetest"
 	"distsim/internal/doubt"
-	"distsim/internal/evidence/evidencetest"
-	"distsim/internal/failure/analysis"
-	"distsim/internal/failure/shrunk"
+	"distsim/internal/explain/causes"
+	"distsim/internal/report/analysis"
+	"distsim/internal/report/shrunk"
+	"distsim/internal/report/triage"
+	"distsim/internal/run"
+	"distsim/internal/shrink/reduce"
 	"distsim/sim"
 	"distsim/sim/guest"
-	"distsim/sim/run"
-	"distsim/sim/run/causes"
-	"distsim/sim/run/reduce"
-	"distsim/sim/run/triage"
 )
 
 var (

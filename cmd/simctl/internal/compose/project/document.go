@@ -14,7 +14,7 @@ import (
 	"go.yaml.in/yaml/v4"
 
 	"distsim/internal/lazyregexp"
-	"distsim/sim/input/escape"
+	"distsim/internal/text/escape"
 )
 
 const (

@@ -11,8 +11,8 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"distsim/internal/text/limited"
 	"distsim/internal/text/textfile"
-	"distsim/sim/input/limited"
 )
 
 // The limits, which docs/compose-reference.md states.

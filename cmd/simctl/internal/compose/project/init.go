@@ -15,7 +15,7 @@ import (
 
 	"go.yaml.in/yaml/v4"
 
-	"distsim/cmd/simctl/internal/files"
+	"distsim/internal/files"
 	"distsim/internal/guests/oci"
 	"distsim/internal/text/shell"
 )

@@ -9,7 +9,7 @@ import (
 
 	"go.yaml.in/yaml/v4"
 
-	"distsim/sim/input/escape"
+	"distsim/internal/text/escape"
 )
 
 // A Refusal says why a service cannot run as it is.

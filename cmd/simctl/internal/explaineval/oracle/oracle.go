@@ -15,8 +15,8 @@ import (
 	"errors"
 	"slices"
 
+	"distsim/internal/run"
 	"distsim/sim"
-	"distsim/sim/run"
 	"distsim/testdata/bugswitch"
 )
 

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/run"
 	"distsim/sim"
-	"distsim/sim/run"
 	"distsim/testdata/bugswitch"
 )
 

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"distsim/cmd/simctl/internal/explaineval/oracle"
+	"distsim/internal/explain/causes"
 	"distsim/sim"
-	"distsim/sim/run/causes"
 )
 
 // Job asks the worker for one run of one bug.

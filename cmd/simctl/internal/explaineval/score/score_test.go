@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"distsim/cmd/simctl/internal/explaineval/oracle"
+	"distsim/internal/explain/causes"
 	"distsim/sim"
-	"distsim/sim/run/causes"
 )
 
 func TestBaselines(t *testing.T) {

@@ -11,12 +11,12 @@ import (
 
 	"distsim/cmd/simctl/internal/explaineval/oracle"
 	"distsim/faults"
-	"distsim/faults/planfile"
+	"distsim/internal/plan/planfile"
+	"distsim/internal/report/triage"
+	"distsim/internal/run"
+	"distsim/internal/shrink/reduce"
 	"distsim/scenarios"
 	"distsim/sim/history/ops"
-	"distsim/sim/run"
-	"distsim/sim/run/reduce"
-	"distsim/sim/run/triage"
 )
 
 const maxSeeds = 20_000 // of one hunt

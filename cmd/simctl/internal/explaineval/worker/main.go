@@ -14,11 +14,11 @@ import (
 	"time"
 
 	"distsim/cmd/simctl/internal/explaineval/score"
+	"distsim/internal/explain/causes"
+	"distsim/internal/report/triage"
+	"distsim/internal/run"
+	"distsim/internal/shrink/reduce"
 	"distsim/scenarios"
-	"distsim/sim/run"
-	"distsim/sim/run/causes"
-	"distsim/sim/run/reduce"
-	"distsim/sim/run/triage"
 	"distsim/sim/simtest"
 	"distsim/testdata/bugswitch"
 )

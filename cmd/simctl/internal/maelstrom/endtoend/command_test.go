@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/sim/simtest/sweep"
+	"distsim/internal/dev/sweep"
 )
 
 // bad is an echo server in Go, or one that speaks the lockstep protocol itself, with a defect.

@@ -13,11 +13,11 @@ import (
 
 	"distsim/cmd/simctl/internal/maelstrom"
 	"distsim/internal/dev/outlinetest"
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/sweep"
+	"distsim/internal/dev/testlevel"
+	"distsim/internal/explain/outline"
+	"distsim/internal/run"
 	"distsim/scenarios"
-	"distsim/sim/run"
-	"distsim/sim/run/outline"
-	"distsim/sim/simtest/sweep"
 )
 
 // goSolutions has a package of testdata/maelstrom/go, and its arguments, for each challenge.

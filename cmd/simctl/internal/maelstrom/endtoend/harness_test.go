@@ -17,10 +17,10 @@ import (
 	"distsim/cmd/simctl/cli"
 	"distsim/cmd/simctl/internal/maelstrom"
 	"distsim/faults"
+	"distsim/internal/dev/sweep"
+	"distsim/internal/dev/testlevel"
 	"distsim/internal/guests/stdio"
-	"distsim/internal/testlevel"
 	"distsim/scenarios"
-	"distsim/sim/simtest/sweep"
 )
 
 // TestMain doubles as simctl, which names nodes for its whole process.

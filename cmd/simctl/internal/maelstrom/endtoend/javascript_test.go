@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/internal/testlevel"
+	"distsim/internal/dev/testlevel"
 )
 
 func javaScript(challenge, file string, args ...string) solution {

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/internal/testlevel"
-	"distsim/sim/simtest/sweep"
+	"distsim/internal/dev/sweep"
+	"distsim/internal/dev/testlevel"
 )
 
 func looping(loop, flags string) solution {

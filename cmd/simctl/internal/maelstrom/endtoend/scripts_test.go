@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/internal/testlevel"
-	"distsim/sim/simtest/sweep"
+	"distsim/internal/dev/sweep"
+	"distsim/internal/dev/testlevel"
 )
 
 // scripts are the solutions in Python and JavaScript, each with two mistakes and what their reports must say.

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"distsim/internal/guests/stdio"
-	"distsim/sim/guest/stdionode"
+	"distsim/internal/guests/stdionode"
 )
 
 // tracedFolder has a copy of echo.pl too.

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/internal/checking/witness"
+	"distsim/internal/check/witness"
 	"distsim/internal/doubt"
 )
 

@@ -15,7 +15,7 @@ import (
 
 	"distsim/internal/child"
 	"distsim/internal/guests/stdio"
-	"distsim/sim/guest/stdionode"
+	"distsim/internal/guests/stdionode"
 )
 
 // openGo builds a folder, or a single file.

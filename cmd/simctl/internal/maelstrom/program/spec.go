@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"distsim/internal/lazyregexp"
-	"distsim/sim/input/limited"
+	"distsim/internal/text/limited"
 )
 
 // A Spec is all that selects a program and its behaviour, but for its arguments. Plans record it.

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"distsim/internal/guests/stdio"
-	"distsim/sim/guest/stdionode"
+	"distsim/internal/guests/stdionode"
 )
 
 // needsTracer is the reason why a program can run neither as a Go guest nor behind a preamble.

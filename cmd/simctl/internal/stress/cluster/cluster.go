@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"distsim/sim/role"
+	"distsim/internal/kernel/role"
 )
 
 // A Run collects the events of one.

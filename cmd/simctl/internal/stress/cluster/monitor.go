@@ -3,8 +3,8 @@ package cluster
 import (
 	"time"
 
+	"distsim/internal/check/raftmirror"
 	"distsim/internal/guests/observed"
-	"distsim/internal/raftmirror"
 	"distsim/sim"
 )
 

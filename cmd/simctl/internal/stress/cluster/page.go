@@ -7,12 +7,12 @@ import (
 	"strings"
 
 	"distsim/checker"
-	"distsim/checker/story"
+	"distsim/internal/describe/story"
 	"distsim/internal/kernel/display"
+	"distsim/internal/kernel/role"
+	"distsim/internal/report/page"
+	"distsim/internal/run"
 	"distsim/sim"
-	"distsim/sim/role"
-	"distsim/sim/run"
-	"distsim/sim/run/page"
 )
 
 // A tracer turns a run into the trace of a world with a node for each server, and one for all clients.

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strconv"
 
-	"distsim/internal/raftmirror"
+	"distsim/internal/check/raftmirror"
 )
 
 // A Violation is one of Raft's safety.

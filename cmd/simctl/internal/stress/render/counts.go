@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"distsim/cmd/simctl/internal/stress"
-	"distsim/sim/transcript/phrase"
+	"distsim/internal/text/phrase"
 )
 
 // AllRuns is "102 runs in 1.5s: 100 for seeds, 1 to list tests, 1 to count lines".

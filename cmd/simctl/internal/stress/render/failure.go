@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"distsim/cmd/simctl/internal/stress"
-	"distsim/sim/input/escape"
+	"distsim/internal/text/escape"
 )
 
 // How much of a failure a sweep prints. Its replay prints all.

@@ -10,8 +10,8 @@ import (
 	"strings"
 
 	"distsim/cmd/simctl/internal/stress"
-	"distsim/sim/input/escape"
-	"distsim/sim/transcript/phrase"
+	"distsim/internal/text/escape"
+	"distsim/internal/text/phrase"
 )
 
 const shownSkipped = 8

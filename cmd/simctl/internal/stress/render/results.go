@@ -7,7 +7,7 @@ import (
 
 	"distsim/cmd/simctl/internal/stress"
 	"distsim/cmd/simctl/internal/stress/gotest"
-	"distsim/sim/input/escape"
+	"distsim/internal/text/escape"
 )
 
 // Results converts reports for go test's events and for JUnit XML.

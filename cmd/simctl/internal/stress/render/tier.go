@@ -5,7 +5,7 @@ import (
 	"io"
 
 	"distsim/cmd/simctl/internal/stress"
-	"distsim/sim/input/escape"
+	"distsim/internal/text/escape"
 )
 
 // showTierOrStalls says what has shaped a run, beside its seed.

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"distsim/cmd/simctl/internal/stress"
-	"distsim/sim/input/escape"
+	"distsim/internal/text/escape"
 )
 
 // A problem is that of the first test that has it.

@@ -1,0 +1,50 @@
+package whatif
+
+import (
+	"slices"
+
+	"distsim/faults"
+	"distsim/internal/explain/causes"
+	"distsim/internal/report/triage"
+	"distsim/internal/shrink/reduce"
+	"distsim/scenarios"
+)
+
+// shrinkBudget is how many records all runs of a shrink may have together: a few seconds of waiting.
+const shrinkBudget = 2_000_000
+
+// Explain shrinks the run and says why it violates a property. Parameters that are durations keep
+// their values, since a bound or a lease time is part of what the reader was told about the property.
+func (b *Branch) Explain(property string) (*causes.Explanation, error) {
+	whole, err := b.Run()
+	if err != nil {
+		return nil, err
+	}
+	subject := b.Scenario.Subject()
+	if subject.Sizes != nil {
+		subject.Sizes = sameDurations{subject.Sizes, b.Scenario.Params}
+	}
+	f, err := triage.Run(subject, whole.Result, triage.Options{Property: property, Search: reduce.Options{Budget: shrinkBudget}, Explain: true})
+	if err != nil {
+		return nil, err
+	}
+	f.Why.Account = nil // a lesson shows the few events that its questions are about
+	return f.Why, nil
+}
+
+// sameDurations shrinks every parameter but the durations.
+type sameDurations struct {
+	reduce.Sizes
+	declared []scenarios.Param
+}
+
+// Smaller leaves out the candidates that change a duration.
+func (s sameDurations) Smaller(params []faults.Param) [][]faults.Param {
+	return slices.DeleteFunc(s.Sizes.Smaller(params), func(smaller []faults.Param) bool {
+		return slices.ContainsFunc(smaller, func(p faults.Param) bool { return !slices.Contains(params, p) && s.isDuration(p.Name) })
+	})
+}
+
+func (s sameDurations) isDuration(name string) bool {
+	return slices.ContainsFunc(s.declared, func(p scenarios.Param) bool { return p.Name == name && p.Kind == scenarios.Duration })
+}

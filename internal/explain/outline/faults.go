@@ -1,0 +1,325 @@
+package outline
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"distsim/faults"
+	"distsim/internal/describe/story"
+	"distsim/internal/describe/values"
+	"distsim/internal/plan/faultkind"
+	"distsim/internal/text/phrase"
+	"distsim/sim"
+)
+
+// addFaults has a row for each needed fault, and rows for its effects.
+func (b *builder) addFaults() {
+	all := b.teller.Faults()
+	shown, others := b.sample()
+	for _, record := range shown {
+		i := slices.IndexFunc(all, func(f story.Fault) bool { return f.Struck.Fault == record })
+		if i < 0 {
+			b.addMishap(b.trace.At(record), others[record])
+			continue
+		}
+		text, note := b.teller.Event(record, b.finding.Subject)
+		note = joined(b.skew(all[i]), note, b.prolonged(all[i]))
+		if !b.sockets { // their restarts say what was erased
+			note = joined(note, b.dropped(all[i]), b.erased(all[i]))
+		}
+		b.add(cmp.Or(all[i].Send, record), text, joined(note, others[record]), ofFault)
+		b.addRestarts(all[i])
+		b.addDelayed(all[i])
+		b.addJumps(all[i])
+	}
+}
+
+// sample chooses the faults that get rows. Of too many, those are the last of each kind, or the last three if they restart
+// nodes. The earliest of them has a note about the others.
+func (b *builder) sample() (shown []uint64, others map[uint64]string) {
+	if len(b.needs.records) <= mostFaults {
+		return b.needs.records, nil
+	}
+	others = map[uint64]string{}
+	for rest := slices.Sorted(slices.Values(b.needs.records)); len(rest) > 0; {
+		kind := b.kindOf(rest[0])
+		alike := slices.DeleteFunc(slices.Clone(rest), func(record uint64) bool { return b.kindOf(record) != kind })
+		rest = slices.DeleteFunc(rest, func(record uint64) bool { return slices.Contains(alike, record) })
+		hidden := len(alike) - 1
+		if faultkind.Is(kind, faultkind.EndsWithRestart) {
+			hidden = max(len(alike)-3, 0)
+		}
+		shown = append(shown, alike[hidden:]...)
+		if hidden > 0 {
+			others[alike[hidden]] = fmt.Sprintf("after %d more of this kind since %s", hidden, phrase.Seconds(b.trace.At(alike[0]).At))
+		}
+	}
+	return shown, others
+}
+
+// hiddenFaults counts the needed faults that have no step. If none was tested, any before the violation may be needed.
+func (b *builder) hiddenFaults(steps []story.Step) (n int) {
+	if b.needs.tested {
+		marked := slices.DeleteFunc(slices.Clone(steps), func(s story.Step) bool { return !s.Fault })
+		return max(b.needs.count-len(marked), 0)
+	}
+	for _, f := range b.teller.Faults() {
+		shown := slices.ContainsFunc(steps, func(s story.Step) bool { return s.Record == f.Struck.Fault || s.Record == f.Send })
+		if !shown && b.needs.planned[f.Struck.Fault] && f.Struck.Fault <= b.last {
+			n++
+		}
+	}
+	return n
+}
+
+// kindOf is that of the fault at a record. Of a single message or sync, it says what has happened to that.
+func (b *builder) kindOf(record uint64) string {
+	if i := slices.IndexFunc(b.trace.Struck, func(f sim.Struck) bool { return f.Fault == record }); i >= 0 {
+		return b.trace.Struck[i].Kind
+	}
+	decides := b.decides(record)
+	overridden := func(p sim.Purpose) bool {
+		return slices.ContainsFunc(b.result.Plan.Overrides, func(o faults.Override) bool { return o.ID.Purpose == p && o.Value > 0 && decides(o) })
+	}
+	switch r := b.trace.At(record); {
+	case r.Kind == sim.KindSync:
+		return "slow or faulty"
+	case r.Fate.Gone():
+		return "lost"
+	case overridden(sim.ForDuplicate):
+		return "duplicated"
+	case overridden(sim.ForCorrupt):
+		return "corrupted"
+	}
+	return "late"
+}
+
+// prolonged says until when further pauses, which have no rows, keep the node of a pause from running.
+func (b *builder) prolonged(f story.Fault) string {
+	if f.Kind != "pause" || !b.needs.pinned || f.Ended == 0 || f.Ended > b.last {
+		return ""
+	}
+	for _, r := range b.trace.Records()[f.Struck.Fault:b.last] {
+		if r.Kind == sim.KindResume && slices.Contains(f.Nodes, r.Node) {
+			if r.At > b.trace.At(f.Ended).At {
+				return "further pauses last until " + phrase.Seconds(r.At)
+			}
+			break
+		}
+	}
+	return ""
+}
+
+// addJumps has a row for the end of a fault, if that sets clocks.
+func (b *builder) addJumps(f story.Fault) {
+	if f.Ended == 0 || f.Ended > b.last {
+		return
+	}
+	if text := b.clocks.Jumps(f.Ended); text != "" {
+		b.add(f.Ended, strings.ToUpper(text[:1])+text[1:], "the fault of "+phrase.Seconds(b.trace.At(f.Struck.Fault).At)+" ends", ofEffect)
+	}
+}
+
+func joined(notes ...string) string {
+	return strings.Join(slices.DeleteFunc(notes, func(note string) bool { return note == "" }), "; ")
+}
+
+// during returns the records up to the violation at which a fault is in force.
+func (b *builder) during(f story.Fault) []sim.Record {
+	end := min(cmp.Or(f.Ended, b.last), b.last)
+	return b.trace.Records()[min(f.Struck.Fault, end):end]
+}
+
+// dropped names the messages that a fault has kept from arriving, if they are few.
+func (b *builder) dropped(f story.Fault) string {
+	const most = 2
+	var lost []string
+	for _, r := range b.during(f) {
+		walled := func(w sim.Wall) bool { return w.Began == f.Struck.Fault && w.Covers(r.From(), r.To()) }
+		involved := len(f.Nodes) == 0 || slices.Contains(f.Nodes, r.From()) || slices.Contains(f.Nodes, r.To())
+		switch {
+		case r.Kind != sim.KindSend && r.Kind != sim.KindMiss:
+		case r.Fate == sim.Cut && slices.ContainsFunc(b.trace.Walls, walled), r.Fate == sim.Lost && f.Kind == "loss" && involved:
+			lost = append(lost, fmt.Sprintf("%s from %v to %v", b.typeOf(&r), r.From(), r.To()))
+		}
+	}
+	if len(lost) == 0 || len(lost) > most {
+		return ""
+	}
+	return "drops " + strings.Join(lost, " and ")
+}
+
+// crashes are those that a fault begins with. Another fault may begin at the same instant.
+func (b *builder) crashes(f story.Fault) (all []*sim.Record) {
+	began := b.trace.At(f.Struck.Fault)
+	for r := b.trace.At(began.Seq + 1); r != nil && r.At == began.At && r.Kind != sim.KindFault; r = b.trace.At(r.Seq + 1) {
+		if r.Kind == sim.KindCrash && slices.Contains(f.Nodes, r.Node) {
+			all = append(all, r)
+		}
+	}
+	return all
+}
+
+// erased says what the crashes of a fault have taken from the disks.
+func (b *builder) erased(f story.Fault) string {
+	const most = 2
+	var lost []string
+	for _, crash := range b.crashes(f) {
+		for _, e := range b.trace.Erased {
+			if e.Crash == crash.Seq && !slices.Contains(lost, e.Words) {
+				lost = append(lost, e.Words)
+			}
+		}
+	}
+	if more := len(lost) - most; more > 0 {
+		lost = append(lost[:most], fmt.Sprintf("%d more", more))
+	}
+	if len(lost) == 0 {
+		return ""
+	}
+	return "the crash erased " + strings.Join(lost, ", and ")
+}
+
+// addRestarts says what the nodes that a fault has stopped lack afterwards, in their own words if they log any.
+func (b *builder) addRestarts(f story.Fault) {
+	for _, crash := range b.crashes(f) {
+		for _, r := range b.trace.Records()[min(crash.Seq, b.last):b.last] {
+			if r.Kind != sim.KindBoot || r.Node != crash.Node {
+				continue
+			}
+			if text, _ := b.teller.Event(r.Seq, b.finding.Subject); b.restartNote(&r) != "" {
+				b.add(r.Seq, text, b.restartNote(&r), ofEffect)
+			}
+			break
+		}
+	}
+}
+
+// restartNote says what a node logs and lacks at its restart. Of a guest it also says what the crash has erased.
+func (b *builder) restartNote(boot *sim.Record) string {
+	_, note := b.teller.Event(boot.Seq, b.finding.Subject)
+	if b.sockets {
+		note = b.teller.Elaborate(story.Step{Record: boot.Seq}, b.finding.Violation).Note
+	}
+	if b.sockets && strings.Contains(note, "it has lost ") { // in the terms of Raft
+		return note
+	}
+	return joined(note, b.losses(boot))
+}
+
+// losses says what a node lacks after its restart.
+func (b *builder) losses(boot *sim.Record) string {
+	lost := slices.DeleteFunc(b.changesOf(boot), func(c values.Change) bool { return !c.IsLoss() })
+	if len(lost) == 0 {
+		return ""
+	}
+	return "the restart lost " + listed(lost, values.Change.Loss)
+}
+
+// addDelayed has rows for the first messages that a fault has held back or repeated, if they change their receivers.
+func (b *builder) addDelayed(f story.Fault) {
+	const most = 2
+	if !faultkind.Is(f.Kind, faultkind.HoldsBack) || b.sockets {
+		return
+	}
+	shown := 0
+	for _, r := range b.trace.Records()[min(f.Struck.Fault, b.last):b.last] {
+		if r.Kind != sim.KindDeliver {
+			continue
+		}
+		sent := r.At > b.trace.At(f.Struck.Fault).At && (f.Ended == 0 || r.Cause < f.Ended) && (len(f.Nodes) == 0 || slices.Contains(f.Nodes, r.Node) || slices.Contains(f.Nodes, r.Peer))
+		if shown < most && sent && b.teller.Belated(r.Seq) && b.changes(&r) != "" {
+			b.addDelivery(&r, ofEffect)
+			shown++
+		}
+	}
+}
+
+func (b *builder) addDelivery(r *sim.Record, rank rank) {
+	b.add(r.Seq, b.gets(r), joined(b.journey(r), b.changes(r)), rank)
+}
+
+func (b *builder) gets(r *sim.Record) string {
+	return fmt.Sprintf("%v gets %s from %v", r.Node, b.message(r), r.Peer)
+}
+
+// journey says when a late or duplicated message was sent; "" for any other.
+func (b *builder) journey(delivery *sim.Record) string {
+	switch send := b.trace.At(delivery.Cause); {
+	case send.Copy != 0:
+		return "a duplicate, sent at " + phrase.Seconds(send.At)
+	case slices.Contains(b.needs.records, send.Seq):
+		return b.kindOf(send.Seq) + ", sent at " + phrase.Seconds(send.At)
+	case b.teller.Belated(delivery.Seq):
+		return "late, sent at " + phrase.Seconds(send.At)
+	}
+	return ""
+}
+
+// addMishap tells what an override has done to one message or sync. The note may be empty.
+func (b *builder) addMishap(r *sim.Record, note string) {
+	kind := b.kindOf(r.Seq)
+	if r.Kind == sim.KindSync {
+		b.add(r.Seq, fmt.Sprintf("%v's sync of %q is %s", r.Node, b.trace.NameOf(&r.Core), kind), note, ofFault)
+		return
+	}
+	for _, later := range b.trace.Records()[r.Seq:max(r.Seq, b.last)] {
+		if later.Kind == sim.KindDeliver && later.Cause == r.Seq && later.Seq != b.end().Record {
+			b.add(later.Seq, b.gets(&later), joined(b.journey(&later), b.changes(&later), note), ofFault)
+			return
+		}
+	}
+	b.add(r.Seq, fmt.Sprintf("%v's %s to %v is %s", r.Node, b.message(r), r.Peer, kind), note, ofFault)
+}
+
+func (b *builder) typeOf(r *sim.Record) string {
+	name, _, _ := strings.Cut(b.trace.NameOf(&r.Core), "[")
+	return phrase.Bare(name)
+}
+
+// message is that of a record, with its fields.
+func (b *builder) message(r *sim.Record) string {
+	const longest = 80
+	switch fields := values.Shorten(cmp.Or(b.values.Steps[r.Seq].Got, r.Text), longest); {
+	case fields == "" || fields == "{}":
+		return b.typeOf(r)
+	case fields[0] == '{':
+		return b.typeOf(r) + fields
+	default:
+		return b.typeOf(r) + "{" + fields + "}"
+	}
+}
+
+// skew says by how much a fault makes a clock wrong; "" for any other.
+func (b *builder) skew(f story.Fault) string {
+	if !faultkind.Is(f.Kind, faultkind.Clock) || f.Kind == "clock_freeze" || len(f.Nodes) != 1 || strings.ContainsAny(strings.ReplaceAll(f.Words, f.Nodes[0].String(), ""), "0123456789") {
+		return ""
+	}
+	_, end := b.clocks.Effects(f.Struck.Fault)
+	return b.clocks.Read(f.Nodes[0], end, b.trace.At(f.Struck.Fault).At).Label()
+}
+
+// clocksAt has the clocks at a step, if a clock fault of the outline still makes any wrong: those of the fault, and those of the violation.
+func (b *builder) clocksAt(s story.Step) string {
+	const most = 4
+	var nodes []sim.NodeID
+	for _, f := range b.trace.Struck {
+		if faultkind.Is(f.Kind, faultkind.Clock) && slices.Contains(b.needs.records, f.Fault) {
+			nodes = append(nodes, f.Nodes...)
+		}
+	}
+	wrong := func(node sim.NodeID) bool { return !b.clocks.Read(node, s.Record, sim.Time(s.AtNS)).Exact() }
+	if !slices.ContainsFunc(nodes, wrong) {
+		return ""
+	}
+	var readings []string
+	for _, node := range append(nodes, b.finding.Nodes...) {
+		text := node.String() + " " + b.clocks.Describe(b.clocks.Read(node, s.Record, sim.Time(s.AtNS)))
+		if len(readings) < most && !slices.Contains(readings, text) {
+			readings = append(readings, text)
+		}
+	}
+	return b.names.In(strings.Join(readings, ", "))
+}

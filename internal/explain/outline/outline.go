@@ -1,0 +1,232 @@
+// Package outline tells a failure in a few rows, and tests by reruns which faults it needs. Every report of a
+// failure begins with its outline. [Of] builds one, and [Text] prints it.
+//
+// The rows are the needed faults with what they dropped, delayed or erased; the new leaders; the operations; the changes of
+// Views and items that set the run apart; earlier violations; and the violation. Only the faults are tested. Story.Tested
+// says with what result.
+//
+// Contents: needed.go which faults are needed · stop.go whether the servers that the liveness check stops are ·
+// faults.go their rows · events.go leaders, operations and earlier violations ·
+// states.go changes of state · guests.go the calls and log lines of programs with sockets ·
+// lag.go a new leader that is behind · text.go the layout.
+package outline
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"distsim/checker"
+	"distsim/internal/describe/nodenames"
+	"distsim/internal/describe/story"
+	"distsim/internal/describe/values"
+	"distsim/internal/describe/wallclock"
+	"distsim/internal/run"
+	"distsim/internal/run/extent"
+	"distsim/internal/shrink/reduce"
+	"distsim/sim"
+)
+
+// Options bound the reruns.
+type Options struct {
+	Budget uint64      // records of all reruns together; 0: 150,000, or none for a run with guests
+	Stop   func() bool // asked between runs; nil: never
+}
+
+// Of returns the outline of a run that has its records; nil if the property is not violated. If the subject's Run is
+// nil, nothing is tested.
+func Of(s reduce.Subject, r *run.Result, property string, o Options) *story.Story {
+	if o.Stop != nil && o.Stop() {
+		s.Run = nil
+	}
+	stories := r.Stories()
+	i := slices.IndexFunc(stories, func(s *story.Story) bool { return s.Property == property })
+	at := slices.IndexFunc(r.Properties, func(p run.Property) bool { return p.Name == property })
+	if i < 0 || at < 0 || r.Properties[at].Finding == nil || len(stories[i].Steps) == 0 {
+		return nil
+	}
+	b := &builder{
+		sockets: r.Guests.Sockets(), subject: s, result: r, finding: r.Properties[at].Finding, trace: r.Trace, summary: stories[i],
+		teller: story.New(r.Trace, r.Servers, r.Clients), names: nodenames.Of(r.Trace), clocks: wallclock.Of(r.Trace),
+	}
+	_, b.last = extent.Span(r, b.finding)
+	if b.finding.Verdict == checker.Stalled {
+		b.last = max(b.last, b.end().Record)
+	}
+	b.needs = b.test(o)
+	out := *b.summary
+	out.Tested = b.needs.sentence()
+	out.Steps = b.steps()
+	out.Waits = b.withoutOtherItems(out.Waits)
+	out.MoreFaults = b.hiddenFaults(out.Steps)
+	b.nameLives(&out)
+	return &out
+}
+
+// A builder is an outline in the making.
+type builder struct {
+	subject reduce.Subject
+	result  *run.Result
+	finding *run.Finding
+	trace   *sim.Trace
+	summary *story.Story // that the trace alone gives
+	teller  *story.Teller
+	names   *nodenames.Names
+	clocks  *wallclock.Clocks
+	values  values.Result
+	sockets bool // the messages of the trace are packets, which say little
+
+	last  uint64 // the record that completes the violation
+	needs needs
+	rows  []row
+}
+
+// A row is a step of the outline, and how much it matters.
+type row struct {
+	story.Step
+	rank rank
+}
+
+// A rank says which rows give way first if there are too many: the lowest.
+type rank int
+
+const (
+	background rank = iota
+	ofState
+	ofLeader
+	ofSummary
+	ofEffect
+	ofFault
+)
+
+// mostRows is how many an outline has before its violation.
+const mostRows = 14
+
+// end is the row of the violation.
+func (b *builder) end() story.Step { return b.summary.Steps[len(b.summary.Steps)-1] }
+
+// addHandlerRows collects the rows of a run whose messages are whole.
+func (b *builder) addHandlerRows() {
+	b.readValues()
+	b.addFaults()
+	b.addLeaders()
+	b.addSummary()
+	b.addOperations()
+	b.addLastGrant()
+	b.addSource()
+	b.addEarlierViolations()
+	b.addStates()
+	b.addDecision()
+}
+
+// steps collects the rows. Of two for one record, the first stays, unless the second is a fault.
+func (b *builder) steps() []story.Step {
+	if b.sockets {
+		b.addGuestRows()
+	} else {
+		b.addHandlerRows()
+	}
+	slices.SortStableFunc(b.rows, func(x, y row) int { return cmp.Or(cmp.Compare(y.rank, x.rank), cmp.Compare(y.Record, x.Record)) })
+	var steps []story.Step
+	for _, r := range b.rows[:min(len(b.rows), mostRows)] {
+		steps = append(steps, r.Step)
+	}
+	slices.SortFunc(steps, func(x, y story.Step) int { return cmp.Compare(x.Record, y.Record) })
+	if b.sockets {
+		steps = b.withoutRepeats(steps)
+	}
+	for i := range steps {
+		steps[i].Note += b.sentBeforeCrash(steps[i])
+	}
+	end := b.end()
+	if b.needs.tested {
+		end.Clocks = b.clocksAt(end)
+	}
+	if r := b.trace.At(end.Record); b.teller.Belated(r.Seq) && b.finding.Verdict != checker.Stalled && !b.sockets {
+		end.Note = joined(end.Note, b.journey(r))
+	}
+	end.Note = joined(end.Note, b.lag())
+	return append(steps, end)
+}
+
+// add makes a row of a record. The note may be empty.
+func (b *builder) add(record uint64, text, note string, rank rank) {
+	if text == "" {
+		return
+	}
+	polish := func(text string) string { return b.names.In(b.clocks.In(text)) }
+	b.addStep(story.Step{AtNS: int64(b.trace.At(record).At), Record: record, Text: polish(text), Note: polish(note), Map: b.teller.Map(record)}, rank)
+}
+
+func (b *builder) addStep(s story.Step, rank rank) {
+	s.Fault = rank == ofFault && b.needs.tested
+	if r := b.trace.At(s.Record); b.sockets && r.Kind == sim.KindBoot && r.Inc > 1 {
+		s.Note = b.restartNote(r)
+	}
+	i := slices.IndexFunc(b.rows, func(r row) bool { return r.Record == s.Record })
+	switch {
+	case s.Record == b.end().Record, rank < ofEffect && (b.isAboutOtherItem(s) || b.isBystander(s)):
+	case i < 0:
+		b.rows = append(b.rows, row{s, rank})
+	case rank == ofFault:
+		b.rows[i] = row{s, rank}
+	}
+}
+
+// addSummary takes over the steps of the summary. Its faults are guesses, which only count if none was tested.
+func (b *builder) addSummary() {
+	for _, s := range b.summary.Steps[:len(b.summary.Steps)-1] {
+		switch r := b.trace.At(s.Record); {
+		case !b.needs.tested:
+			b.addStep(s, ofSummary)
+		case b.isPlanned(s.Record), r.Kind == sim.KindBoot && r.Inc == 1 && strings.HasSuffix(s.Text, " starts"):
+		case b.isBareMessage(s):
+			s.Clocks, s.Note = "", b.changes(r)
+			if s.Note != "" {
+				b.addStep(s, ofState)
+			}
+		default:
+			s.Clocks = ""
+			b.addStep(s, ofSummary)
+		}
+	}
+}
+
+// isBareMessage reports whether a step of the summary only says that a handler has sent or received a message.
+func (b *builder) isBareMessage(s story.Step) bool {
+	node := b.names.In(b.trace.At(s.Record).Node.String())
+	bare := strings.HasPrefix(s.Text, node+" receives from ") || strings.HasPrefix(s.Text, node+" sends to ")
+	return bare && s.Note == "" && b.finding.Verdict != checker.Stalled && !b.result.Guests.Any()
+}
+
+// isPlanned reports whether a record begins or ends a fault of the plan that the outline does not name. If the failure
+// without any fault is another one, the summary's faults may still be the cause of this one.
+func (b *builder) isPlanned(record uint64) bool {
+	if b.needs.moved && b.needs.count == 0 {
+		return false
+	}
+	return slices.ContainsFunc(b.teller.Faults(), func(f story.Fault) bool {
+		return (f.Struck.Fault == record || f.Send == record || f.Ended == record) && b.needs.planned[f.Struck.Fault] && !slices.Contains(b.needs.records, f.Struck.Fault)
+	})
+}
+
+// nameLives rewords a violation between a server and itself before a restart.
+func (b *builder) nameLives(s *story.Story) {
+	end := &s.Steps[len(s.Steps)-1]
+	for _, r := range b.trace.Records()[:b.last] {
+		if r.Kind != sim.KindBoot || r.Inc == 1 {
+			continue
+		}
+		name := b.names.In(r.Node.String())
+		for _, text := range []*string{&s.Headline, &s.Detail, &end.Text, &end.Note} {
+			*text = strings.Replace(*text+" ", name+" and "+name+" ", name+" and the restarted "+name+" ", 1)
+			*text = strings.TrimSuffix(*text, " ")
+		}
+	}
+}
+
+// First returns the stories of a run with an outline first, in place of that of its property.
+func First(outline *story.Story, all []*story.Story) []*story.Story {
+	others := slices.DeleteFunc(slices.Clone(all), func(s *story.Story) bool { return s.Property == outline.Property })
+	return slices.Insert(others, 0, outline)
+}

@@ -1,0 +1,55 @@
+package outline
+
+import (
+	"slices"
+	"strings"
+
+	"distsim/faults"
+	"distsim/internal/run"
+	"distsim/internal/shrink/reduce"
+)
+
+// A stop is what the liveness check has done to some servers before the violation. No plan lists it.
+type stop struct {
+	words          string // "": it has stopped none
+	tested, needed bool
+}
+
+func (b *builder) stopped() stop {
+	l := b.result.Liveness
+	before := func(p run.Phase) bool { return p.Name == "core" && p.From < b.trace.At(b.last).At }
+	if l == nil || len(l.Stopped) == 0 || !slices.ContainsFunc(b.result.Phases, before) && b.finding.Property != faults.ProgressProperty {
+		return stop{}
+	}
+	var names []string
+	for _, id := range l.Stopped {
+		names = append(names, id.String())
+	}
+	return stop{words: "the liveness check stops " + b.names.In(strings.Join(names, " and "))}
+}
+
+// test runs a failing plan with a liveness check that leaves all servers healthy.
+func (s *stop) test(b *builder, plan faults.Plan, o Options) {
+	if s.words == "" || b.subject.Run == nil || b.result.Guests.Any() || b.finding.Property == run.HangProperty || o.Stop != nil && o.Stop() {
+		return
+	}
+	healthy := reduce.Subject{Run: func(plan faults.Plan, opt run.Options) (*run.Result, error) {
+		opt.Shortcuts.AllHealthy = true
+		return b.subject.Run(plan, opt)
+	}}
+	seen, fails := reduce.NewJudgeOf(healthy, b.finding.Property).Fails(plan)
+	s.tested, s.needed = fails || !seen.Open, !fails && !seen.Open
+}
+
+// sentence follows one that says that no fault of the plan is needed.
+func (s stop) sentence() string {
+	switch {
+	case s.words == "":
+		return ""
+	case !s.tested:
+		return " But " + s.words + "."
+	case s.needed:
+		return " But " + s.words + ", and with all servers healthy this does not happen."
+	}
+	return " Although " + s.words + ", the property is also violated if all servers stay healthy."
+}

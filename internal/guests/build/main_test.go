@@ -1,0 +1,12 @@
+package build
+
+import (
+	"testing"
+
+	"distsim/internal/dev/testlevel"
+)
+
+func TestMain(m *testing.M) {
+	testlevel.Smoke()
+	m.Run()
+}

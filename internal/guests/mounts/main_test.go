@@ -1,0 +1,12 @@
+package mounts
+
+import (
+	"testing"
+
+	"distsim/internal/dev/testlevel"
+)
+
+func TestMain(m *testing.M) {
+	testlevel.Smoke()
+	m.Run()
+}

@@ -1,0 +1,9 @@
+package engine
+
+import (
+	"testing"
+
+	"distsim/internal/dev/sweep"
+)
+
+func TestMain(m *testing.M) { sweep.Main(m) }

@@ -1,0 +1,38 @@
+package remote
+
+import (
+	"distsim/faults"
+	"distsim/internal/explain/causes"
+	"distsim/internal/run"
+	"distsim/internal/shrink/reduce"
+)
+
+// rankRequest asks for the unusual steps of a request's plan. Only the process of the nodes can read them.
+type rankRequest struct {
+	Budget uint64
+	Lines  bool
+	Shown  []uint64
+}
+
+func (q *rankRequest) answer(s reduce.Subject, plan faults.Plan, property string) *reply {
+	failing, err := s.Run(plan, run.Options{Records: true})
+	if err != nil {
+		return replyOf(nil, err)
+	}
+	return &reply{Unusual: causes.Rank(s, failing, property, causes.RankOptions{Budget: q.Budget, Lines: q.Lines, Shown: q.Shown})}
+}
+
+// Rank is [causes.Rank] in the test's process. It returns nil if the test does not answer, or was built
+// with a version that cannot rank. The ranking cannot be stopped once it has begun.
+func (h *Host) Rank(failing *run.Result, property string, o causes.RankOptions) *causes.Unusual {
+	q, err := requestOf(failing.Plan, run.Options{Property: property})
+	if err != nil || o.Stop != nil && o.Stop() {
+		return nil
+	}
+	q.Rank = &rankRequest{o.Budget, o.Lines, o.Shown}
+	r, err := h.ask(q)
+	if err != nil {
+		return nil
+	}
+	return r.Unusual
+}

@@ -1,0 +1,117 @@
+package remote
+
+import (
+	"encoding/gob"
+	"errors"
+	"net"
+	"os"
+	"sync"
+	"time"
+
+	"distsim/faults"
+	"distsim/internal/hunt"
+	"distsim/internal/run"
+	"distsim/internal/shrink/reduce"
+)
+
+// Serves reports whether a test, by its full name, is to answer another process instead of
+// running by itself; asked is whether any test is.
+func Serves(test string) (this, asked bool) {
+	address := os.Getenv(AddressVariable)
+	return address != "" && os.Getenv(TestVariable) == test, address != ""
+}
+
+// Decode reads a plan that came as YAML, and Run runs it: what a test does with a request.
+type (
+	Decode func(data []byte) (faults.Plan, error)
+	Run    func(plan faults.Plan, opt run.Options) (*run.Result, error)
+)
+
+// Serve answers requests on so many connections at once, until the other side hangs up.
+func Serve(connections int, decode Decode, answer Run) error {
+	return ServeSubject(connections, decode, reduce.Subject{Run: answer})
+}
+
+// ServeSubject is Serve for a system that may have sizes, which the other side then shrinks too.
+func ServeSubject(connections int, decode Decode, s reduce.Subject) error {
+	conns := make([]net.Conn, connections)
+	for i := range conns {
+		c, err := net.Dial("unix", os.Getenv(AddressVariable))
+		if err != nil {
+			return err
+		}
+		defer c.Close()
+		conns[i] = c
+	}
+	errs := make([]error, connections)
+	var wg sync.WaitGroup
+	for i, c := range conns {
+		wg.Go(func() { errs[i] = serve(c, connections, decode, s) })
+	}
+	wg.Wait()
+	return errors.Join(errs...)
+}
+
+// serve answers one connection.
+func serve(c net.Conn, connections int, decode Decode, s reduce.Subject) error {
+	gob.Register(text(""))
+	in, out := gob.NewDecoder(c), gob.NewEncoder(c)
+	if err := out.Encode(hello{connections, s.Sizes != nil}); err != nil {
+		return err
+	}
+	requests, over := make(chan request), make(chan struct{})
+	defer close(over)
+	go func() {
+		defer close(requests)
+		for {
+			var q request
+			if in.Decode(&q) != nil { // the other side has hung up
+				go exitUnless(over)
+				return
+			}
+			requests <- q
+		}
+	}()
+	for q := range requests {
+		r := q.answer(decode, s)
+		r.CPU = hunt.CPUTime()
+		if err := out.Encode(r); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// answer carries out a request.
+func (r *request) answer(decode Decode, s reduce.Subject) *reply {
+	if r.Sizes != nil {
+		return &reply{Sizes: r.Sizes.answer(s.Sizes)}
+	}
+	plan, err := decode(r.Plan)
+	if err != nil {
+		return replyOf(nil, err)
+	}
+	if r.Rank != nil {
+		return r.Rank.answer(s, plan, r.Property)
+	}
+	if r.Values {
+		return r.valuesOf(s.Run(plan, r.options()))
+	}
+	if r.Read != nil {
+		return r.read(s.Run, plan)
+	}
+	if r.Draw {
+		return drawingOf(s.Run(plan, r.options()))
+	}
+	return replyOf(s.Run(plan, r.options()))
+}
+
+// exitUnless ends the process if the run under way does not end soon: nobody waits for it any
+// more, and one that hangs would go on for ever.
+func exitUnless(over <-chan struct{}) {
+	select {
+	case <-over:
+	case <-time.After(time.Second):
+		os.Exit(1)
+	}
+}

@@ -1,0 +1,63 @@
+package analysis
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"distsim/faults"
+	"distsim/internal/evidence"
+	"distsim/internal/explain/causes"
+	"distsim/internal/report/triage"
+	"distsim/internal/run"
+	"distsim/internal/shrink/reduce"
+	"distsim/scenarios"
+	"distsim/sim"
+)
+
+func TestAnOverrunKeepsTheFailureAndSaysWhy(t *testing.T) {
+	defer func(usual func(uint64) time.Duration) { grace = usual }(grace)
+	grace = func(uint64) time.Duration { return -time.Hour }
+	s, _ := scenarios.Find(scenarios.All(), "even-cluster")
+	failed, err := s.Run(faults.Plan{Version: faults.Version, Seed: 1}, scenarios.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	never := func() bool { return false }
+	bounds := reduce.Options{Stop: never}
+	r, err := Run(s.Subject(), failed.Result, Options{
+		Options:       triage.Options{Property: reduce.Broken(failed.Result, nil), Search: bounds, Explain: true},
+		Stop:          never,
+		AroundSearch:  func(search Search) (*triage.Failure, error) { return search(bounds) },
+		AroundRanking: func(_ *triage.Failure, rank Rank) *causes.Unusual { return rank() },
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	other := func(note string) bool {
+		return !strings.Contains(note, "cut short: the reruns took much more CPU time")
+	}
+	if notes := r.Unfinished.Notes; len(notes) != 2 || slices.ContainsFunc(notes, other) {
+		t.Errorf("got the notes %q, want that reason for the search and for the explanation", notes)
+	}
+	if !r.Small.Verdict().Broken() || r.Search.Runs > 20 {
+		t.Errorf("got %v after %d runs, want the failure after a few", r.Small.Verdict(), r.Search.Runs)
+	}
+}
+
+func TestASearchOfSchedulesEarnsTheTimeForItsRecords(t *testing.T) {
+	s := begin(&run.Result{}, -time.Hour)
+	stop := s.stop(func() bool { return false })
+	subject := s.subject(reduce.Subject{Run: func(faults.Plan, run.Options) (*run.Result, error) {
+		if stop() {
+			t.Error("it is stopped before its records have counted")
+		}
+		r := &run.Result{Trace: &sim.Trace{}}
+		r.Minimized.Work = 1 << 32
+		return r, nil
+	}})
+	if _, err := subject.Run(faults.Plan{}, run.Options{Shortcuts: evidence.Shortcuts{Minimize: &evidence.Minimize{}}}); err != nil || stop() {
+		t.Errorf("got %v and the reason %q, want the search to go on", err, s.guard.Reason())
+	}
+}

@@ -1,0 +1,9 @@
+package run_test
+
+import (
+	"testing"
+
+	"distsim/internal/dev/sweep"
+)
+
+func TestMain(m *testing.M) { sweep.Main(m) }

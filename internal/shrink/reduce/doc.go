@@ -1,0 +1,49 @@
+// Package reduce turns a failing run into a small one that fails in the same way.
+//
+//	small, err := reduce.Reduce(subject, result, property, reduce.Options{})
+//	// small.Plan: few faults and operations, and few records until the property is violated
+//
+// The search is that of package shrink; this package runs its candidates. What holds: the small plan
+// violates the property as it stands, with no option set; it lies inside the fault model if the first
+// one did, and within the first run's Bounds; if the property had to hold in the first run, it has to
+// with the small plan's parameters; and the same run gives the same plan, unless the search was stopped.
+//
+// [Minimize] looks further, with the same guarantees. It is what go test and simctl use.
+//
+// # Design
+//
+// Minimize first runs a few seeds without faults. If one has the failure, it shrinks that run, and adds no fault to it.
+//
+// It then looks for a plain plan (plain.go). After Reduce it tries calm runs with a few faults of the same kinds (restage.go),
+// runs that isolate each new leader (elections.go), other seeds with a fault less (roles.go), and random changes of the best plan (randomwalk.go).
+// If more than three faults remain, it starts once more from the earliest failure of other seeds (otherseeds.go).
+//
+// Only if that fails does it edit the schedule itself; see internal/shrink/minimize. It does not do so under the faults of a plain
+// plan, since late messages then replace the partition that explains the failure.
+//
+// Scenes are shrunk as scenes. Removing one of a hundred faults shifts all later events, and the failure is gone. So
+// shrinking first plays a few of the scenes at the start of runs with other seeds, and removes single faults from a short
+// run that fails.
+//
+// A fault is moved rather than isolated. With guests a search has only about 60 reruns, and removing an early fault makes
+// the decisive one miss its sync or packet. But a run is unchanged up to the first fault that is removed. So shrinking
+// bisects for the last fault that is needed, and aims it at a sync or packet of the same sort that has few faults before
+// it. If the runs are cheap enough, it then works backwards from the violation, and tries the last faults at the start of other seeds.
+//
+// # What a shrunk plan keeps
+//
+// It stays within what the test could have generated:
+//
+//   - If the violated property must hold, it still must with the shrunk parameters.
+//   - If the failing run is within the fault model, so is the shrunk plan.
+//   - In a go test with a fault model, no fault becomes shorter than Faults.Least (by default 300ms), unless the test can
+//     generate such a fault or the failing run has one.
+//   - Faults that no model covers, as with Config.Script alone, are removed or left unchanged.
+//   - A minimized schedule loses single messages only if the model has loss, or the failure needs that of the network. It has no quotas that leave
+//     work undone in a run without faults.
+//   - It adds no luck: random values are kept or drawn again, and no streak of them is rarer than in the failing run.
+//   - If the scenario's NeverChosen reports an operation, the plan keeps the clients' own code.
+//
+// simctl fixed perturbs a plan within the same bounds, but also moves a script as a whole. If the original plan passes, and
+// a shrunk one outside these bounds fails, go test says so and does not fail.
+package reduce

@@ -1,0 +1,202 @@
+package shrink
+
+import (
+	"cmp"
+
+	"distsim/faults"
+	"distsim/internal/shrink/reruns"
+	"distsim/sim"
+)
+
+// System runs plans for a search.
+type System struct {
+	// Run runs a plan. It fails if it breaks the promise that the search is about.
+	Run func(p faults.Plan, ask Ask) (s Seen, fails bool)
+
+	// Together runs several plans at once, and has an answer for each; nil: it cannot.
+	Together func(plans []faults.Plan, ask Ask) []Answer
+
+	// Drawn is a plan whose faults are drawn with those that struck in a list.
+	Drawn func(p faults.Plan) (faults.Plan, bool)
+
+	// Listed is a failing plan with the operations that its clients ask in a list; false: they cannot
+	// read one.
+	Listed func(p faults.Plan) (faults.Plan, bool)
+
+	// Timed is a failing plan with times in place of the records that its faults follow; nil: there is none.
+	// The search needs it to try short runs with a few sorts of a long run's faults, for which it sets Ask.AnyModel.
+	Timed func(p faults.Plan, failure Seen) (faults.Plan, bool)
+
+	// Blamed lists the faults of a failing plan that its report blames, and says what that has cost. A search of
+	// costly runs without Listed tries them first. nil: they are not known.
+	Blamed func(p faults.Plan) (list []faults.Entry, took uint64)
+
+	// Races lists the suspects of a failing plan with stalls, the likeliest first; nil: they are not known.
+	Races func(p faults.Plan, failure Seen) []Race
+
+	// Occasions runs a plan for at most so many records, or any number if that is 0. It lists those of the fault
+	// phase in the order of time, and says what the run has cost. nil: they are not known.
+	Occasions func(p faults.Plan, records uint64) (all []Occasion, took uint64)
+
+	// Worlds are parameters of small worlds, the smallest first, and Smaller those that are one step
+	// smaller than some. Machines counts who is in a world.
+	Worlds, Smaller func(params []faults.Param) [][]faults.Param
+	Machines        func(params []faults.Param) (servers, clients int)
+
+	// Bounds limit how the faults of a candidate may differ from those of the failing plan.
+	Bounds faults.Bounds
+}
+
+// Ask is how much of a run is wanted. The zero Ask is the whole run, as a replay of the plan shows it.
+type Ask struct {
+	Quick   bool   // a truncated run is enough
+	Records uint64 // at most; 0: any number
+
+	Excerpt *faults.Excerpt // the scenes to play, in a plan that lists no faults
+
+	// AnyModel counts a failure outside the fault model too. For a model, faults that follow records all overlap.
+	// System.Run sets Seen.Outside for such a failure.
+	AnyModel bool
+}
+
+// Seen is a failure, and what came before.
+type Seen struct {
+	At      sim.Time
+	Records uint64         // up to there; of a run that stands still, up to the end of one round
+	Asked   []faults.Quota // operations that clients had begun
+	Kept    int            // those of other clients, which a quota must not end
+	Took    uint64         // records of the whole run: what it cost
+	Costly  bool           // Took is far more than the run's own records, as with guests
+	Open    bool           // there was no failure, but no verdict either
+	Outside bool           // the plan is outside the fault model
+
+	// Hints that save costly runs. Each may be left out.
+	Final bool         // the whole run has this failure too, whatever was asked
+	Idle  []string     // the faults that have not touched the run, as Entry.String spells them
+	Nodes []sim.NodeID // that the failure names
+
+	// Of a plan that lists no faults: those that were generated, and how many scenes had begun.
+	Faults []faults.Entry
+	Scenes int
+}
+
+// SearchOptions bound a search.
+type SearchOptions struct {
+	Budget uint64 // records of all runs together; 0: 10 million, or 120 million if they are costly
+	Width  int    // how many plans run at once, if the system can; 0: one. The result is the same
+	Stop   func() bool
+	Better func(p faults.Plan, s Seen, runs int) // called whenever there is a smaller failure; may be nil
+
+	// KeepClients leaves a drawn workload drawn, and only lowers its quotas. The result may be larger than
+	// with a list, but the code that chooses the operations still runs.
+	KeepClients bool
+
+	// FaultsFirst lets a fault weigh as much as a hundred operations. A calm plan with at most three faults and eight
+	// operations is then small, however long its run.
+	FaultsFirst bool
+
+	// FewestSteps has reduce.Minimize go on to minimize the schedule, also if it has found a plain plan.
+	FewestSteps bool
+
+	// AnyAnomaly lets reduce.Minimize report another anomaly of the property, if the given failure has no plain plan.
+	AnyAnomaly bool
+
+	// KeepShrunk has reduce.Minimize leave the saved result of an earlier search as it is, unless that only removed faults and is long.
+	KeepShrunk bool
+}
+
+// Search looks for the smallest failure like the one of a plan whose faults are listed. It removes what
+// can go; where much stays, other seeds, smaller worlds and large random reductions are tried too. The
+// result is a function of plan, system and budget, unless it is stopped.
+func Search(p faults.Plan, system System, o SearchOptions) (Found, error) {
+	if p.Faults == nil {
+		return Found{}, ErrDrawn
+	}
+	p = p.Clone()
+	p.Expect, o.Width = nil, max(o.Width, 1)
+	s := &searcher{System: system, o: o, seeds: 1, tried: map[string]bool{}, minimal: map[string]bool{}, ahead: map[string]Answer{}}
+	seen, fails := s.ask(p, Ask{})
+	if !fails {
+		return Found{Plan: p, Runs: s.runs}, ErrHolds
+	}
+	s.best = Found{Plan: p, Seen: seen}
+	budget := cmp.Or(o.Budget, DefaultBudget(seen.Costly))
+	if seen.Costly {
+		s.maxRunCost = reruns.Dearest(budget)
+		s.spent = min(s.spent, s.maxRunCost)
+	}
+	if seen.Final { // the run that confirms the result is paid in advance
+		s.spent *= 2
+	}
+	s.findShortcuts()
+	first := s.best
+	s.lightest = s.weight(&first)
+	if s.until = budget; seen.Costly {
+		s.frugal()
+	} else {
+		s.thorough(first)
+	}
+	stopped := o.Stop != nil && o.Stop()
+	least := s.minimal[fingerprint(s.best.Plan)] && !stopped
+	s.tidy()
+	s.joinCrashes() // which may only now be at one instant
+	least = s.confirm() && least
+	f := s.best
+	f.Before, f.Runs, f.Budget = first.Size(), s.runs, budget
+	polish := s.until < budget // a pass has lowered the limit, because what is left is polish
+	f.Least, f.Stopped, f.CutShort = least, stopped, stopped || !polish && (!least || s.crowded() && s.starved)
+	return f, nil
+}
+
+// findShortcuts finds out how little of a run shows the failure.
+func (s *searcher) findShortcuts() {
+	p := s.best.Plan
+	if s.best.Seen.Final {
+		_, s.quick = s.ask(p, Ask{Quick: true, Records: s.limit()})
+		s.limited = s.quick
+	}
+	if !s.quick {
+		_, s.limited = s.ask(p, Ask{Records: s.limit()})
+		_, s.quick = s.ask(p, Ask{Quick: true})
+	}
+}
+
+// DefaultBudget is the budget of a search whose options set none.
+func DefaultBudget(costly bool) uint64 {
+	if costly {
+		return costlyBudget
+	}
+	return 10_000_000
+}
+
+// thorough is the search for a failure whose runs are cheap.
+func (s *searcher) thorough(first Found) {
+	s.shorten()
+	if !s.within(opening, s.reduce) {
+		s.within(s.share(60), s.leap)
+		s.within(s.share(30), s.descend)
+	}
+	if !s.small(&s.best) {
+		s.elsewhere(first)
+	}
+	if s.unfinished {
+		s.descend()
+	}
+}
+
+// shorten runs the passes that remove most faults at once. One that finds nothing leaves its share to the others.
+func (s *searcher) shorten() {
+	patience := s.share(20)
+	if s.long() {
+		patience = s.share(10)
+	}
+	s.whileGaining(s.share(60), patience, s.excerpts)
+	s.within(s.share(40), s.condense)
+	if s.long() {
+		s.whileGaining(s.share(50), max(s.share(10), 2*s.best.Seen.Records+1), s.fewerFaults)
+	}
+	s.within(s.share(60), s.condense)
+}
+
+// opening is after how many records single removals give way to leaps.
+const opening = 1_000_000

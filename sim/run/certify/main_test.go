@@ -1,9 +1,0 @@
-package certify_test
-
-import (
-	"testing"
-
-	"distsim/sim/simtest/sweep"
-)
-
-func TestMain(m *testing.M) { sweep.Main(m) }
