@@ -3,14 +3,14 @@
 //	go run ./.ci/perf                 a Markdown table for each section
 //	go run ./.ci/perf peers release   only these sections; -h lists them
 //	go run ./.ci/perf -update         all sections, and enter them into testdata/results/speed.md
-//	go run ./.ci/perf -check          only rows with a limit; exit 1 if one exceeds it
 //
 // Every ratio compares loops or programs that took turns. Times hold for this machine, now.
 // Exit 2 means bad usage or a failed measurement.
 //
-// Contents: sections.go rows, goals and limits · row.go their types · table.go, check.go the two
-// reports · meter.go rounds · benchmark.go, peers.go, release.go the sources of figures ·
-// workspace.go child processes.
+// Nothing fails for a time: the gate guards allocations instead, in scenarios/speed_test.go and sim/alloc_test.go.
+//
+// Contents: sections.go rows and goals · row.go their types · table.go the report · meter.go rounds ·
+// benchmark.go, peers.go, release.go the sources of figures · workspace.go child processes.
 package main
 
 import (
@@ -26,26 +26,22 @@ import (
 )
 
 func main() {
-	checking := flag.Bool("check", false, "measure the rows that have a limit, and fail if one exceeds it")
 	updating := flag.Bool("update", false, "measure all sections, and enter them into their record")
-	rounds := flag.Int("rounds", 3, "a table shows the median of this many; -check tries at most this often")
+	rounds := flag.Int("rounds", 3, "a table shows the median of this many")
 	flag.Usage = func() {
 		fmt.Fprintf(os.Stderr, "usage: go run ./.ci/perf [flags] [section...]\nsections: %s\n", names(sections()))
 		flag.PrintDefaults()
 	}
 	flag.Parse()
-	if err := run(flag.Args(), *checking, *updating, *rounds); err != nil {
+	if err := run(flag.Args(), *updating, *rounds); err != nil {
 		fmt.Fprintln(os.Stderr, "perf:", err)
-		if errors.Is(err, errExceeded) {
-			os.Exit(1)
-		}
 		os.Exit(2)
 	}
 }
 
-func run(wanted []string, checking, updating bool, rounds int) error {
-	if updating && (checking || len(wanted) > 0) {
-		return errors.New("-update measures everything; give it without -check and sections")
+func run(wanted []string, updating bool, rounds int) error {
+	if updating && len(wanted) > 0 {
+		return errors.New("-update measures everything; give it without sections")
 	}
 	picked, err := pick(sections(), wanted)
 	if err != nil {
@@ -65,9 +61,6 @@ func run(wanted []string, checking, updating bool, rounds int) error {
 	}
 	defer os.RemoveAll(dir)
 	m := newMeter(&workspace{ctx, dir}, rounds)
-	if checking {
-		return check(os.Stdout, m, picked)
-	}
 	if updating { // a record has today's figures, and compares no builds of ours
 		picked = slices.DeleteFunc(picked, func(s section) bool { return s.name == "release" })
 	}

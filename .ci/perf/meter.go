@@ -43,19 +43,6 @@ func (m *meter) median(r row) (float64, error) {
 	return bench.Median(xs), nil
 }
 
-// best is a row's lowest figure. It stops at the first round within the limit.
-func (m *meter) best(r row) (float64, error) {
-	best := math.Inf(1)
-	for round := 0; round < m.rounds && best > r.limit; round++ {
-		x, err := m.figure(r, round)
-		if err != nil {
-			return 0, err
-		}
-		best = min(best, x)
-	}
-	return best, nil
-}
-
 func (m *meter) figure(r row, round int) (float64, error) {
 	for len(m.measured[r.source]) <= round {
 		next, err := r.source.measure(m.workspace)

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"errors"
 	"fmt"
 	"io"
 	"math"
@@ -20,33 +19,12 @@ func (s *scripted) measure(*workspace) (metrics, error) {
 
 func sectionOf(rows ...row) []section { return []section{{"name", "title", rows}} }
 
-func TestCheckTakesBestOfUpToThree(t *testing.T) {
-	for _, c := range []struct {
-		figures scripted
-		unused  int
-		line    string
-		err     error
-	}{
-		{scripted{2, 1, 1}, 2, "ok 2 limit 2 row", nil},
-		{scripted{3, 3, 1}, 0, "ok 1 limit 2 row", nil},
-		{scripted{5, 3, 4, 1}, 1, "FAIL 3 limit 2 row", errExceeded},
-	} {
-		var out strings.Builder
-		err := check(&out, newMeter(nil, 3), sectionOf(row{what: "no limit"}, row{2, goal{}, count, &c.figures, "x", "row"}))
-		line := strings.Join(strings.Fields(out.String()), " ")
-		if line != c.line || !errors.Is(err, c.err) || len(c.figures) != c.unused {
-			t.Errorf("got %q, %v, %d rounds unused; want %q, %v, %d", line, err, len(c.figures), c.line, c.err, c.unused)
-		}
-	}
-}
-
-func TestCheckFailsWithoutFigures(t *testing.T) {
+func TestTableFailsWithoutFigures(t *testing.T) {
 	for _, r := range []row{
-		{what: "no limit"},
-		{2, goal{}, count, &scripted{1}, "y", "missing metric"},
-		{2, goal{}, count, &scripted{math.NaN()}, "x", "NaN"},
+		{goal{}, count, &scripted{1}, "y", "missing metric"},
+		{goal{}, count, &scripted{math.NaN()}, "x", "NaN"},
 	} {
-		if check(io.Discard, newMeter(nil, 3), sectionOf(r)) == nil {
+		if _, err := printTables(io.Discard, newMeter(nil, 1), sectionOf(r)); err == nil {
 			t.Errorf("%s: passed, want an error", r.what)
 		}
 	}
@@ -57,12 +35,12 @@ func TestTableJudgesMediansAndSkipsWithoutCargo(t *testing.T) {
 	shared := &scripted{9, 1, 2}
 	var out strings.Builder
 	measured, err := printTables(&out, newMeter(&workspace{t.Context(), t.TempDir()}, 3), sectionOf(
-		row{0, atMost(2), count, shared, "x", "a"},
-		row{0, atMost(1), count, shared, "x", "b"},
-		row{0, atLeast(2), count, shared, "x", "c"},
-		row{0, atLeast(3), count, shared, "x", "d"},
-		row{0, goal{}, times, shared, "x", "e"},
-		row{0, atLeast(10), count, peer("turmoil"), "x", "f"},
+		row{atMost(2), count, shared, "x", "a"},
+		row{atMost(1), count, shared, "x", "b"},
+		row{atLeast(2), count, shared, "x", "c"},
+		row{atLeast(3), count, shared, "x", "d"},
+		row{goal{}, times, shared, "x", "e"},
+		row{atLeast(10), count, peer("turmoil"), "x", "f"},
 	))
 	const want = `| title | goal | measured | |
 |---|---|---|---|

@@ -14,7 +14,6 @@ type section struct {
 
 // row is one figure and what is asked of it.
 type row struct {
-	limit  float64 // -check fails above this; 0: not checked
 	goal   goal
 	unit   unit
 	source source

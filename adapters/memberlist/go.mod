@@ -8,6 +8,7 @@ require (
 )
 
 require (
+	distsim/cmd/simfleet v0.0.0
 	github.com/anishathalye/porcupine v1.3.1 // indirect
 	github.com/antithesishq/antithesis-sdk-go v0.9.0-default-no-op // indirect
 	github.com/bluekeyes/go-gitdiff v0.9.0 // indirect
@@ -53,7 +54,7 @@ require (
 	github.com/spf13/cobra v1.10.2 // indirect
 	github.com/spf13/pflag v1.0.10 // indirect
 	github.com/xhit/go-str2duration/v2 v2.1.0 // indirect
-	go.yaml.in/yaml/v4 v4.0.0-rc.4 // indirect
+	go.yaml.in/yaml/v4 v4.0.0 // indirect
 	golang.org/x/arch v0.34.0 // indirect
 	golang.org/x/crypto v0.60.0 // indirect
 	golang.org/x/net v0.64.0 // indirect
@@ -72,3 +73,5 @@ replace (
 	github.com/armon/go-metrics => github.com/armon/go-metrics v0.4.1
 	github.com/hashicorp/go-msgpack => github.com/hashicorp/go-msgpack v0.5.5
 )
+
+replace distsim/cmd/simfleet => ../../cmd/simfleet

@@ -9,6 +9,7 @@ require (
 )
 
 require (
+	distsim/cmd/simfleet v0.0.0
 	github.com/anishathalye/porcupine v1.3.1 // indirect
 	github.com/bluekeyes/go-gitdiff v0.9.0 // indirect
 	github.com/compose-spec/compose-go/v2 v2.16.2 // indirect
@@ -42,7 +43,7 @@ require (
 	github.com/spf13/cobra v1.10.2 // indirect
 	github.com/spf13/pflag v1.0.10 // indirect
 	github.com/xhit/go-str2duration/v2 v2.1.0 // indirect
-	go.yaml.in/yaml/v4 v4.0.0-rc.4 // indirect
+	go.yaml.in/yaml/v4 v4.0.0 // indirect
 	golang.org/x/arch v0.34.0 // indirect
 	golang.org/x/crypto v0.60.0 // indirect
 	golang.org/x/net v0.64.0 // indirect
@@ -55,3 +56,5 @@ require (
 )
 
 replace distsim => ../..
+
+replace distsim/cmd/simfleet => ../../cmd/simfleet

@@ -19,16 +19,23 @@ import (
 	"distsim/internal/self"
 )
 
-// simulated are the packages of distsim that must be deterministic: what
-// runs inside a simulation. Packages run and simtest run simulations, from outside, and most
-// of guest builds and runs processes.
-func simulated(path string) bool {
-	under := func(root string) bool { return path == root || strings.HasPrefix(path, root+"/") }
-	outside := under(self.Prefix+"sim/simtest") || under(self.Prefix+"internal/run") || under(self.Prefix+"sim/input") || under(self.Prefix+"sim/guest")
-	if under(self.Prefix+"internal/guests/network") || under(self.Prefix+"internal/guests/disk") {
-		return true
+// deterministic are the folders of distsim whose packages run inside a simulation, or must give the same result in each
+// run for another reason. Those in outside drive simulations, start processes, or keep totals and caches of many runs.
+var (
+	deterministic = []string{
+		"sim", "nodes", "faults", "internal/kernel", "internal/plan", "internal/guests/network", "internal/guests/disk",
+		"internal/describe/transcript", "internal/describe/compare", "internal/describe/portable", "internal/text/phrase",
+		"internal/shrink",
 	}
-	return (under(self.Prefix+"sim") || under(self.Prefix+"nodes") || under(self.Prefix+"faults")) && !outside
+	outside = []string{
+		"sim/simtest", "sim/guest", "internal/shrink/reduce", "internal/shrink/minimize",
+		"internal/kernel/names", "internal/plan/matrix", "internal/plan/recovery", "internal/plan/schedule",
+	}
+)
+
+func simulated(path string) bool {
+	within := func(folder string) bool { return strings.HasPrefix(path+"/", self.Prefix+folder+"/") }
+	return slices.ContainsFunc(deterministic, within) && !slices.ContainsFunc(outside, within)
 }
 
 // exempt says whether patterns with "..." leave a package out: distsim's own that drive

@@ -4,6 +4,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -15,7 +16,7 @@ import (
 // meant for.
 func TestRepoIsDeterministic(t *testing.T) {
 	testlevel.Costly(t)
-	notice(t, "../../sim", "../../nodes", "../../faults")
+	notice(t, "../../sim", "../../nodes", "../../faults", "../../internal")
 	found, err := lint("../..", nil)
 	if err != nil {
 		t.Fatal(err)
@@ -40,10 +41,20 @@ func notice(t *testing.T, roots ...string) {
 	}
 }
 
+// A package that moves must not leave the checks unnoticed.
+func TestListedFoldersExist(t *testing.T) {
+	for _, folder := range slices.Concat(deterministic, outside) {
+		if _, err := os.Stat("../../" + folder); err != nil {
+			t.Error(err)
+		}
+	}
+}
+
 func TestExempt(t *testing.T) {
 	tests := map[string]bool{
 		"distsim/sim": false, "distsim/sim/history": false, "distsim/nodes/simtest": false, "distsim/internal/plan/planfile": false,
 		"distsim/sim/simtest": true, "distsim/sim/simtest/gen": true, "distsim/internal/run": true, "distsim/internal/text/escape": true, "distsim/sim/simtester": false,
+		"distsim/internal/kernel/volume": false, "distsim/internal/shrink": false, "distsim/internal/guests/disk": false,
 		self.Module: true, "distsim/cmd/simctl": true, "distsim/scenarios": true, "distsim/checker": true,
 		"example.com/app/cmd": false, "example.com/distsim/cmd": false, "distsimulator/cmd": false, self.Prefix + "simple": true,
 	}

@@ -1,5 +1,16 @@
 // Package guests tells the planners, the faults and the test drivers which nodes of a world are guests, without
 // adding names to package sim. It knows that before they boot.
+//
+// A guest is an unmodified program that runs as a node. The packages of this folder build and run guests for the
+// public package [distsim/sim/guest]. The main ones:
+//
+//   - build, overlay, rewrite: compile a Go program with a patched runtime
+//   - tracer, tracee: run any other program under ptrace
+//   - system/linux: the system calls of both
+//   - host, process, network, disk, mounts: the simulator's side of a guest
+//   - traffic: the protocols that reports recognize in payloads, such as HTTP
+//   - oci, rootfs, container: container images
+//   - checkpoint, checkpoints, images: the caches of boots and of prepared disks
 package guests
 
 import (

@@ -7,4 +7,11 @@
 // totals.go sums up · verdict.go judges · doubts.go decides the reasons to distrust a pass
 // loop.go runs seeds in parallel for a driver, and enters them in order
 // test.go is a test that simctl runs · baseline.go and cost.go are its run without faults
+//
+// This folder is the stage of many seeds. It also has:
+//
+//   - engine: scenarios, with their parameters, hunts, experiments and enumerations
+//   - remote: the protocol by which simctl runs plans in the process of a go test
+//   - survey: what planners learn about a system from its runs
+//   - weaken: whether a test would notice that a guarantee is missing
 package hunt

@@ -13,6 +13,7 @@ import (
 	"sync"
 
 	"distsim/internal/lazyregexp"
+	"distsim/internal/self"
 )
 
 // BuildID says which code is running; plans carry it, as trace hashes are compared only between
@@ -59,7 +60,8 @@ func revision(info *debug.BuildInfo) string {
 	}
 	for _, m := range info.Deps {
 		fromFolder := m.Version == "(devel)" || m.Replace != nil && m.Replace.Version == ""
-		if fromFolder {
+		ownModule := m.Path == self.Module && strings.HasPrefix(info.Main.Path, self.Prefix) // simfleet shares its checkout
+		if fromFolder && !ownModule {
 			return ""
 		}
 	}

@@ -6,6 +6,8 @@ import (
 	"runtime/debug"
 	"slices"
 	"testing"
+
+	"distsim/internal/self"
 )
 
 func hashOfBytes(b []byte) string { return hashOf(bytes.NewReader(b), int64(len(b))) }
@@ -45,6 +47,9 @@ func TestRevision(t *testing.T) {
 	newer, tagged := stamped("false"), stamped("false")
 	newer.GoVersion = "go1.27.0 X:jsonv2"
 	tagged.Settings = append(tagged.Settings, debug.BuildSetting{Key: "-tags", Value: "one,two"})
+	beside := &debug.Module{Path: self.Module, Replace: &debug.Module{Path: "../.."}}
+	fleet, users := stamped("false", beside), stamped("false", beside)
+	fleet.Main.Path, users.Main.Path = self.Prefix+"cmd/simfleet", "example.com/app"
 	for name, tt := range map[string]struct {
 		info *debug.BuildInfo
 		want string
@@ -55,6 +60,8 @@ func TestRevision(t *testing.T) {
 		"replaced by a folder":     {stamped("false", &debug.Module{Version: "v0.0.0", Replace: &debug.Module{Path: "../main"}}), ""},
 		"replaced by a version":    {stamped("false", &debug.Module{Version: "v1.0.0", Replace: &debug.Module{Version: "v1.0.1"}}), "git-abc-go1.26.8"},
 		"a workspace beside it":    {stamped("false", &debug.Module{Version: "(devel)"}), ""},
+		"simfleet in its checkout": {fleet, "git-abc-go1.26.8"},
+		"distsim from a folder":    {users, ""},
 		"stamped, nothing claimed": {stamped(""), ""},
 		"another toolchain":        {newer, "git-abc-go1.27.0+X+jsonv2"},
 		"with build tags":          {tagged, "git-abc-go1.26.8-tags-one+two"},

@@ -28,4 +28,9 @@
 // There are three layers. An attempt runs one world, and never starts another. A Trial makes
 // attempts until one counts; trial.go has the table of reasons to repeat. Only a hunt knows
 // of other seeds.
+//
+// This folder is the stage of one run. Its other packages read a run, or steer it:
+//
+//   - player: runs a given or a random schedule of steps in place of the scheduler
+//   - extent, injected, elections: the steps of a counterexample, the injected faults and the changes of leader
 package run

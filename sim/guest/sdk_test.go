@@ -21,7 +21,7 @@ func init() {
 	programs["SDK without output"] = func() { log.Print("[* antithesis-sdk-go *] Failed to open path /dev/antithesis") }
 }
 
-// withSDK is a program with a false assertion. It has a module of its own, because distsim's replaces the SDK.
+// withSDK is a program with a false assertion. It has a module of its own, so that it can take any version.
 func withSDK(version string) guest.Program {
 	return guest.Package("example.com/antithesis@" + sdk + "@" + version).From(asserting)
 }
@@ -64,7 +64,7 @@ func TestAssertionsThatCannotWorkFailTheTest(t *testing.T) {
 	}
 }
 
-// nats-server requires a version of the SDK whose assertions are off by default, and that must not reach a user's module.
+// Some modules, such as nats-server, require a version of the SDK whose assertions are off by default. None may reach a user's module.
 func TestSweepAddingDistsimKeepsAModulesSDK(t *testing.T) {
 	sweep.Only(t)
 	root, err := filepath.Abs("../..")

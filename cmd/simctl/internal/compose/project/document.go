@@ -8,12 +8,10 @@ import (
 	"iter"
 	"maps"
 	"slices"
-	"strconv"
 	"strings"
 
 	"go.yaml.in/yaml/v4"
 
-	"distsim/internal/lazyregexp"
 	"distsim/internal/text/escape"
 )
 
@@ -96,33 +94,23 @@ func (p parser) parse(text []byte) ([]*yaml.Node, error) {
 	}
 }
 
-var (
-	markInError = lazyregexp.New(`(?: at )?(?:line (\d+)(?:, column \d+)?|<unknown position>): `)
-	ofTheParser = lazyregexp.New(`^while parsing a (block|flow)|^[^:]*: did not find expected <`)
-)
 
-// lineOf finds the line to look at in a message of the library: where the quote or bracket began, but where a
-// block went wrong. Its parser counts lines from 0, and its scanner from 1.
-func lineOf(message string) int {
-	marks := markInError.FindAllStringSubmatch(message, 2)
-	if len(marks) == 0 {
-		return 1
-	}
-	if strings.HasPrefix(message, "while parsing a block") {
-		marks = marks[len(marks)-1:]
-	}
-	line, _ := strconv.Atoi(marks[0][1])
-	if ofTheParser.MatchString(message) {
-		line++
-	}
-	return max(line, 1)
-}
 
 func (p parser) syntaxError(err error, text []byte) error {
-	message := strings.TrimPrefix(err.Error(), "yaml: ")
+	var syntax *yaml.LoadError
+	if !errors.As(err, &syntax) {
+		return fmt.Errorf("%s: invalid YAML: %w", p.file, err)
+	}
+	// The line to look at is where a quote or bracket began, but where a block went wrong.
+	message, mark := syntax.Message, syntax.Mark
+	if syntax.ContextMsg != "" {
+		message = syntax.ContextMsg + ": " + message
+	}
+	if syntax.ContextMark.Line > 0 && !strings.Contains(syntax.ContextMsg, "block") {
+		mark = syntax.ContextMark
+	}
 	lines := strings.Split(strings.TrimSuffix(string(text), "\n"), "\n")
-	number := min(lineOf(message), len(lines))
-	message = strings.TrimPrefix(strings.ReplaceAll(markInError.ReplaceAllString(message, ": "), ": : ", ": "), ": ")
+	number := min(max(mark.Line, 1), len(lines))
 	switch {
 	case strings.Contains(string(text), "\n\t"):
 		message += "; indent with spaces, not tabs"

@@ -85,7 +85,7 @@ func uses(fset *token.FileSet, file *ast.File, spec *ast.ImportSpec, pkg string)
 
 func TestOnlyTriageShrinksExplainsAndCertifies(t *testing.T) {
 	testlevel.Costly(t)
-	repository := os.DirFS("../../../..")
+	repository := os.DirFS("../../..")
 	for _, use := range strayCalls(t, repository, mayUse) {
 		t.Errorf("%s: call internal/report/triage instead, so that simctl and go test treat a failure alike", use)
 	}

@@ -98,13 +98,16 @@ func TestBrokenArrowsAreReported(t *testing.T) {
 		{"distsim/cmd/simctl", "github.com/bluekeyes/go-gitdiff/gitdiff"},
 		{"distsim/internal/text/new", "distsim/sim"},
 		{"distsim/internal/kernel/new", "distsim/sim"},
-		{"distsim/internal/plan/new", "distsim/faults"},
-		{"distsim/internal/trace/new", "distsim/checker"},
+		{"distsim/internal/plan/new", "distsim/checker"},
+		{"distsim/internal/describe/new", "distsim/internal/run"},
+		{"distsim/internal/run", "distsim/internal/shrink"},
+		{"distsim/internal/shrink/new", "distsim/internal/explain/outline"},
+		{"distsim/internal/explain/new", "distsim/internal/report/page"},
+		{"distsim/internal/kernel/new", "distsim/internal/plan/schedule"},
 		{"distsim/internal/guests/new", "distsim/faults"},
 		{"distsim/internal/check/new", "distsim/internal/run"},
 		{"distsim/internal/report/new", "distsim/internal/hunt"},
 		{"distsim/internal/hunt/new", "distsim/sim/simtest"},
-		{"distsim/internal/describe/story", "distsim/internal/plan/widen"},
 		{"distsim/internal/new", "distsim/sim"},
 		{"distsim/internal/run", "distsim/internal/guests/oci"},
 		{"distsim/sim/simtest", "distsim/internal/dev/figures"},
@@ -161,7 +164,7 @@ func TestAdapter(t *testing.T) {
 func TestRepository(t *testing.T) {
 	// Looking at each directory makes the go command forget a cached result when a
 	// file is added.
-	err := filepath.WalkDir("../../../..", func(_ string, d fs.DirEntry, _ error) error {
+	err := filepath.WalkDir("../../..", func(_ string, d fs.DirEntry, _ error) error {
 		if d != nil && d.Name() == ".git" {
 			return fs.SkipDir
 		}
@@ -170,7 +173,7 @@ func TestRepository(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	g, err := Load("../../../..", "distsim/...")
+	g, err := Load("../../..", "distsim/...")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -100,7 +100,7 @@ func (r Rules) check(arrow Arrow, from string, to Import) []string {
 // arrow finds the row for a package: the one with the longest pattern.
 func (r Rules) arrow(from string) (best Arrow, ok bool) {
 	for _, a := range r.Arrows {
-		if matches(a.From, from) && len(a.From) > len(best.From) {
+		if matches(a.From, from) && len(strings.TrimSuffix(a.From, "...")) > len(strings.TrimSuffix(best.From, "...")) {
 			best, ok = a, true
 		}
 	}

@@ -1,0 +1,7 @@
+// Package explain is the stage that says why a shrunk run fails. It reruns the plan with changes to test what it says.
+//
+//   - outline: the few rows that a report begins with, and the marks of the faults that are needed
+//   - account: the list of all steps of a run of handlers
+//   - causes: the answer of simctl explain
+//   - rank: the steps that are unusual in the failing run, which causes names as suspects
+package explain
