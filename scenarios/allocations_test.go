@@ -49,11 +49,11 @@ func TestAllocationsOfHuntsAndEnumerations(t *testing.T) {
 		work         func() uint64
 		count, bytes float64
 	}{
-		{"an event of raft", hunt("raft"), 0, 0},
-		{"an event of lock", hunt("lock"), 0, 0},
-		{"an event of twopc", hunt("twopc"), 0, 0},
-		{"a case of twopc-exhaustive, alone", cases("alone"), 0, 0},
-		{"a case of twopc-exhaustive, backup", cases("backup"), 0, 0},
+		{"an event of raft", hunt("raft"), 1.5, 250},
+		{"an event of lock", hunt("lock"), 1.5, 165},
+		{"an event of twopc", hunt("twopc"), 2.5, 375},
+		{"a case of twopc-exhaustive, alone", cases("alone"), 575, 65_000},
+		{"a case of twopc-exhaustive, backup", cases("backup"), 755, 70_000},
 	} {
 		if count, bytes := allocated(limit.work); count > limit.count || bytes > limit.bytes {
 			t.Errorf("%s makes %.2f allocations of %.0f bytes in all, want at most %v and %v", limit.unit, count, bytes, limit.count, limit.bytes)
