@@ -85,7 +85,7 @@ var Kinds = []Kind{
 	{NoSuccess, Inconclusive, Absence, "no operation succeeds, or none of one guest, or none of one kind that a test kit needs"},
 	{CannotFail, Inconclusive, Absence, "the checker accepts every falsified history"},
 	{IdleProperty, Inconclusive, Absence, "an invariant of the test, or `AtRest`, never has anything to check"},
-	{FailingOperations, Inconclusive, Share, "most operations of guests end in one error, or in half of the runs none succeeds while the faults last"},
+	{FailingOperations, Inconclusive, Share, "three quarters of the operations of guests end in one error, or in half of the runs none succeeds while the faults last"},
 	{NeverServedAgain, Inconclusive, Share, "in a fifth of the runs, no operation succeeds any more after some fault"},
 	{UnfinishedClients, Inconclusive, Absence, "the clients never finish their work"},
 	{NoFaults, Inconclusive, Absence, "the test lists faults, but none takes effect, or none before the last operation that gets an answer"},

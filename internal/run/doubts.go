@@ -31,7 +31,9 @@ func (c *Coverage) Raised() doubt.List {
 }
 
 // Remarks are the doubts that are worth telling of a single run, or beside a failure: Raised, and a lack of success.
-func (c *Coverage) Remarks() doubt.List {
+func (c *Coverage) Remarks() doubt.List { return c.remarks(Suspects) }
+
+func (c *Coverage) remarks(bar Bar) doubt.List {
 	if c == nil {
 		return nil
 	}
@@ -41,7 +43,7 @@ func (c *Coverage) Remarks() doubt.List {
 	case vacuous:
 		all.Add(d)
 	case c.Episodes > 0: // their outages are meant to fail most operations
-	case c.NeedsSuccess && len(top) > 0 && 2*top[0].Times > c.Operations:
+	case c.NeedsSuccess && len(top) > 0 && bar.otherOutcomes*(c.Operations-top[0].Times) < c.Operations:
 		d = doubt.New(doubt.FailingOperations, "remove the cause of that error, or let the clients pause after it", "most operations of the workload end in one error")
 		all.Add(d.With(" (%s of %s did not succeed)%s", phrase.Thousands(total(c.Errors)), phrase.Thousands(c.Operations), c.mainError(c.Errors)))
 	}
@@ -49,17 +51,20 @@ func (c *Coverage) Remarks() doubt.List {
 }
 
 // A Bar says from which share of the runs a doubt is raised.
-type Bar struct{ outages, starved int } // one in so many
+type Bar struct {
+	outages, starved int // at least one run in so many
+	otherOutcomes    int // less than one operation in so many ends in another way than with the most frequent error
+}
 
 // A hunt Suspects a doubt at a lower share than its fixed seeds need to Prove it, so that chance does not hide one.
 var (
-	Suspects = Bar{outages: 10, starved: 3}
-	Proves   = Bar{outages: 5, starved: 2}
+	Suspects = Bar{outages: 10, starved: 3, otherOutcomes: 2}
+	Proves   = Bar{outages: 5, starved: 2, otherOutcomes: 4}
 )
 
 // AllDoubts are Remarks, and what all runs together have not exercised.
 func (c *Coverage) AllDoubts(bar Bar) doubt.List {
-	all := c.Remarks()
+	all := c.remarks(bar)
 	if _, vacuous := c.Vacuous(); vacuous || c.NeedsOperations && c.Operations == 0 && !c.Accepted.Has(doubt.NoOperations) { // which explains the others
 		return all
 	}
