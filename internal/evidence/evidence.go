@@ -116,27 +116,5 @@ func (x Exit) String() string {
 	return fmt.Sprintf("%s exited with status %d", x.Program, x.Status)
 }
 
-// Shortcuts are what a search leaves out of its runs, because its failure does not need it. The zero value is none.
-type Shortcuts struct {
-	FirstViolation bool          // the audit does not go on past a violation
-	Until          string        // the run ends once this property is certain to be violated
-	NoProof        bool          // a run that stalls ends there, without the search for a lasso
-	Hang           time.Duration // if positive, it bounds the CPU time of a step of any guest
-
-	AllHealthy bool // the liveness check stops no server
-
-	Uncached bool // the run does not even take the shortcut of all others, which is the cache of boots
-	Messages bool // nor does it trust nodes to leave the messages alone that they share
-
-	Minimize *Minimize  // nil: the plan runs as it is
-	Test     Assertions `json:"-"` // nil: the run belongs to no go test
-}
-
-// Assertions are those that a go test makes with its testing.T.
-type Assertions interface {
-	// TakeBack reports whether one has failed since the last call, and clears the test's flag.
-	TakeBack() bool
-}
-
 // StormProperty is violated by a run whose messages multiply.
 const StormProperty = "message-storm"

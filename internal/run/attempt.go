@@ -14,8 +14,8 @@ import (
 	"distsim/internal/plan/matrix"
 	"distsim/internal/plan/recovery"
 	"distsim/internal/plan/sites"
+	"distsim/internal/run/player"
 	"distsim/internal/semantics"
-	"distsim/internal/shrink/minimize"
 	"distsim/sim"
 )
 
@@ -64,7 +64,7 @@ type attempt struct {
 	drawn     bool // the seed generates the faults, within the model
 	usual     weather
 	result    Result
-	how       *minimize.How // nil, unless it is a candidate of a search for a short schedule
+	how       *player.How // nil, unless it is a candidate of a search for a short schedule
 
 	late      string      // evidence of overload at a stall; see overload.go
 	overload  string      // why the stall is one of overload

@@ -13,7 +13,6 @@ import (
 	"distsim/internal/check/visualize"
 	"distsim/internal/describe/nodenames"
 	"distsim/internal/doubt"
-	"distsim/internal/evidence"
 	"distsim/internal/guests"
 	"distsim/internal/kernel/display"
 	"distsim/internal/kernel/startup"
@@ -105,7 +104,7 @@ type Facts struct {
 
 	Displayed display.Changes `json:"-"` // if Options.Display is set; it is not part of the API
 
-	Minimized evidence.Minimized `json:"-"` // it is not part of the API
+	Minimized Minimized `json:"-"` // it is not part of the API
 
 	Begun []Begun // of a run in another process, whose World is nil; see Result.Beginnings
 

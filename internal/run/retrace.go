@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"distsim/internal/evidence"
 	"distsim/sim"
 )
 
@@ -49,7 +48,7 @@ const inGuests = "a guest that prints, hashes or sorts a memory address, or argu
 // agree, and no node has changed a message that another one could still see.
 func Retrace(first *Result, again func(Options) (*Result, error), closely bool) (*Unsteady, error) {
 	again = uncached(again)
-	second, err := again(Options{Shortcuts: evidence.Shortcuts{Messages: true}, scrutiny: scrutiny{earlier: first}})
+	second, err := again(Options{Shortcuts: Shortcuts{Messages: true}, scrutiny: scrutiny{earlier: first}})
 	if err != nil {
 		return nil, err
 	}

@@ -6,10 +6,9 @@ import (
 	"slices"
 
 	"distsim/faults"
-	"distsim/internal/evidence"
 	"distsim/internal/plan/schedule"
+	"distsim/internal/run/player"
 	"distsim/internal/semantics"
-	"distsim/internal/shrink/minimize"
 	"distsim/sim"
 )
 
@@ -27,9 +26,9 @@ func (t *Trial) schedules() schedule.Schedules {
 // A scheduleSearch looks for a random schedule that fails.
 type scheduleSearch struct {
 	candidates
-	walker  *minimize.Walker
-	test    evidence.Assertions // may be nil
-	refuted []string            // properties that cannot be judged on a part of a run
+	walker  *player.Walker
+	test    Assertions // may be nil
+	refuted []string   // properties that cannot be judged on a part of a run
 
 	asserted bool // the latest run has failed or ended the test itself
 	end      ending
@@ -38,13 +37,13 @@ type scheduleSearch struct {
 // trySchedules replaces the trial's plan with that of a random schedule, if one fails under the ordinary scheduler too.
 // It returns an error if one hangs.
 func (t *Trial) trySchedules(style schedule.Schedules) error {
-	s := &scheduleSearch{candidates: candidates{request: t.request, ask: &evidence.Minimize{}, pulse: &pulse{}}, test: t.opt.Shortcuts.Test}
+	s := &scheduleSearch{candidates: candidates{request: t.request, ask: &Minimize{}, pulse: &pulse{}}, test: t.opt.Shortcuts.Test}
 	s.opt = Options{World: sim.New(sim.Config{}), Hang: t.opt.Hang}
 	if t.opt.debugs() {
 		s.opt.Hang = -1
 	}
 	s.counts = func(property string) bool { return !slices.Contains(s.refuted, property) }
-	s.walker = minimize.NewWalker(s.run, t.plan.Clone(), style)
+	s.walker = player.NewWalker(s.run, t.plan.Clone(), style)
 	if plan, found := s.search(style == schedule.ChangingLeaders && t.rules.Has(semantics.ReturningLeaders)); found {
 		t.plan = plan
 	}
@@ -86,7 +85,7 @@ func (s *scheduleSearch) search(comeback bool) (_ faults.Plan, found bool) {
 func (s *scheduleSearch) confirm() (*faults.Plan, bool) {
 	plan := &faults.Plan{}
 	compile := func() bool { return s.walker.Compile(plan) }
-	replay := func() bool { return s.run(plan, &minimize.How{}).Fails }
+	replay := func() bool { return s.run(plan, &player.How{}).Fails }
 	return plan, s.fails(compile) && s.fails(replay) && s.attempt.installed != nil && s.attempt.outsideModel() == nil
 }
 

@@ -8,7 +8,6 @@ import (
 	"distsim/internal/check/lookahead"
 	"distsim/internal/check/witness"
 	"distsim/internal/doubt"
-	"distsim/internal/evidence"
 	"distsim/internal/kernel/startup"
 	"distsim/internal/plan/matrix"
 	"distsim/internal/plan/recovery"
@@ -212,7 +211,7 @@ type Options struct {
 	// of what it has cost so far. So it may fail where a whole run passes.
 	Brief bool
 
-	Shortcuts evidence.Shortcuts // of a search; they are not part of the API
+	Shortcuts Shortcuts // of a search; they are not part of the API
 
 	Budget     checker.Budget // of the checkers, where they would give up before; 0: their own
 	MaxRecords uint64         // end the run after about this many records, undecided; 0: no limit

@@ -22,7 +22,7 @@ type Trial struct {
 	last     *attempt // the attempt that counts
 	attempts evidence.Attempts
 
-	minimized evidence.Minimized
+	minimized Minimized
 
 	// Of a seed of the fault matrix.
 	matrix    *matrix.Report

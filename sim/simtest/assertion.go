@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"distsim/checker"
-	"distsim/internal/evidence"
 	"distsim/internal/hunt/remote"
+	"distsim/internal/run"
 	"distsim/sim"
 )
 
@@ -43,7 +43,7 @@ func (r *runner) failsTest(t testing.TB, a attempt, f func() (exited bool)) (fai
 
 // failsInSearch runs a search of schedules until the test fails itself, and reports whether it has. The search
 // passes through schedules that cannot happen, so that failure is taken back.
-func (r *runner) failsInSearch(t testing.TB, ask *evidence.Minimize, search func()) bool {
+func (r *runner) failsInSearch(t testing.TB, ask *run.Minimize, search func()) bool {
 	t.Helper()
 	hadFailed := t.Failed()
 	failed, _ := r.failsTest(t, attempt{parallel: r.cfg.Parallel}, func() (exited bool) {
@@ -59,7 +59,7 @@ func (r *runner) failsInSearch(t testing.TB, ask *evidence.Minimize, search func
 	return failed
 }
 
-// assertions implements [evidence.Assertions] for the random schedules of a seed.
+// assertions implements [run.Assertions] for the random schedules of a seed.
 type assertions struct {
 	tests  []testing.TB // that had not failed before
 	failed bool         // in some schedule

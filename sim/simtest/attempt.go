@@ -48,7 +48,7 @@ func (r *runner) try(t testing.TB, a attempt) (passed *Outcome) {
 
 // judge runs a plan, records it if it fails, and enters it in the hunt. The outcome is nil if the test has skipped the run.
 func (r *runner) judge(t testing.TB, a attempt) (*Outcome, hunt.Standing, error) {
-	tr, err := r.execute(t, a, run.Options{Records: a.whole, Cells: r.control(a), Shortcuts: evidence.Shortcuts{Messages: r.watchesMessages}})
+	tr, err := r.execute(t, a, run.Options{Records: a.whole, Cells: r.control(a), Shortcuts: run.Shortcuts{Messages: r.watchesMessages}})
 	if err != nil {
 		t.Helper()
 		r.skipUnsupported(t, err)

@@ -9,7 +9,6 @@ import (
 	"distsim/cmd/simctl/internal/subject"
 	"distsim/faults"
 	"distsim/internal/check/witness"
-	"distsim/internal/evidence"
 	"distsim/internal/files"
 	"distsim/internal/hunt"
 	"distsim/internal/run"
@@ -59,7 +58,7 @@ func (a *app) describeTest(plans *failure.Finds, rep *scenarios.HuntReport, f *h
 		if err != nil {
 			return t, err
 		}
-		opt := scenarios.Options{Records: true, Shortcuts: evidence.Shortcuts{Uncached: true}} // the report says whether it repeats
+		opt := scenarios.Options{Records: true, Shortcuts: run.Shortcuts{Uncached: true}} // the report says whether it repeats
 		if x.Small == nil {
 			opt.Repeats = x.Lookahead
 		}

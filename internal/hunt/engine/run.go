@@ -9,7 +9,6 @@ import (
 	"distsim/internal/check/lookahead"
 	"distsim/internal/check/witness"
 	"distsim/internal/doubt"
-	"distsim/internal/evidence"
 	"distsim/internal/plan/matrix"
 	"distsim/internal/report/cause"
 	"distsim/internal/run"
@@ -34,8 +33,8 @@ type Options struct {
 
 	Break *sim.Breakpoint // see run.Options
 
-	Shortcuts evidence.Shortcuts // they are not part of the API
-	Repeats   *lookahead.Record  // see run.Options; it is not part of the API
+	Shortcuts run.Shortcuts     // they are not part of the API
+	Repeats   *lookahead.Record // see run.Options; it is not part of the API
 
 	witnesses *witness.Record // see run.Options
 	cells     matrix.Control  // likewise

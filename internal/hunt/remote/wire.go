@@ -11,10 +11,10 @@ import (
 	"distsim/internal/check/witness"
 	fields "distsim/internal/describe/values"
 	"distsim/internal/doubt"
-	"distsim/internal/evidence"
 	"distsim/internal/explain/causes"
 	"distsim/internal/plan/planfile"
 	"distsim/internal/run"
+	"distsim/internal/shrink/minimize"
 	"distsim/sim"
 	"distsim/sim/history"
 )
@@ -47,9 +47,9 @@ type request struct {
 	Rank  *rankRequest  // ranks the steps of the plan for Property, instead of running it
 	Sizes *sizesRequest // in place of all the above
 
-	Shortcuts evidence.Shortcuts // older builds ignore them
-	Fields    bool               // likewise
-	Display   bool               // likewise
+	Shortcuts run.Shortcuts // older builds ignore them
+	Fields    bool          // likewise
+	Display   bool          // likewise
 
 	Draw bool // asks for Porcupine's visualization, instead of the run
 
@@ -118,6 +118,9 @@ func requestOf(plan faults.Plan, opt run.Options) (*request, error) {
 }
 
 func (r *request) options() run.Options {
+	if ask := r.Shortcuts.Minimize; ask != nil {
+		ask.Search = minimize.Search
+	}
 	return run.Options{Records: r.Records, Fingerprint: r.Fingerprint, FreezeCheck: r.FreezeCheck, ListOperations: r.ListOperations, Brief: r.Brief,
 		Property: r.Property, MaxRecords: r.MaxRecords, MinChaos: r.MinChaos, Bound: r.Bound, Budget: r.Budget, Thorough: r.Thorough, Excerpt: r.Excerpt,
 		Shortcuts: r.Shortcuts, Fields: r.Fields, Display: r.Display, Witnesses: r.Witnesses, Names: r.Names, Accept: r.Accept}

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/internal/evidence"
 	"distsim/internal/explain/causes"
 	"distsim/internal/report/triage"
 	"distsim/internal/run"
@@ -57,7 +56,7 @@ func TestASearchOfSchedulesEarnsTheTimeForItsRecords(t *testing.T) {
 		r.Minimized.Work = 1 << 32
 		return r, nil
 	}})
-	if _, err := subject.Run(faults.Plan{}, run.Options{Shortcuts: evidence.Shortcuts{Minimize: &evidence.Minimize{}}}); err != nil || stop() {
+	if _, err := subject.Run(faults.Plan{}, run.Options{Shortcuts: run.Shortcuts{Minimize: &run.Minimize{}}}); err != nil || stop() {
 		t.Errorf("got %v and the reason %q, want the search to go on", err, s.guard.Reason())
 	}
 }

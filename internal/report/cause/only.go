@@ -69,7 +69,7 @@ func Only(s reduce.Subject, failed *run.Result, property, name string) (reduce.S
 	nodes, whole := nodeNames(failed), s.Run
 	s.Run = func(plan faults.Plan, o run.Options) (*run.Result, error) {
 		if ask := o.Shortcuts.Minimize; ask != nil {
-			ask.Keeps = func(f any) bool { return Narrow(f.(*run.Finding), nodes) == name }
+			ask.Keeps = func(f *run.Finding) bool { return Narrow(f, nodes) == name }
 		}
 		return whole(plan, o)
 	}

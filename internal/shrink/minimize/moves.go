@@ -4,17 +4,18 @@ import (
 	"slices"
 
 	"distsim/faults"
+	"distsim/internal/run/player"
 	"distsim/sim"
 )
 
 // An edit is a change to a copy of the current schedule.
 type edit struct {
 	*search
-	list     []step
-	m        *manner
-	boots    int  // the steps at the start, which stay
-	from, to int  // a random stretch
-	one      step // of that stretch
+	list     []player.Step
+	m        *player.Manner
+	boots    int         // the steps at the start, which stay
+	from, to int         // a random stretch
+	one      player.Step // of that stretch
 }
 
 // A move is a kind of edit.
@@ -51,28 +52,28 @@ const (
 )
 
 // mutate applies a random move.
-func (s *search) mutate(list []step, m *manner) []step {
-	e, r := &s.edit, &s.random
+func (s *search) mutate(list []player.Step, m *player.Manner) []player.Step {
+	e, r := &s.edit, &s.Random
 	*e = edit{search: s, list: list, m: m}
-	for e.boots < len(list) && list[e.boots].kind == boot {
+	for e.boots < len(list) && list[e.boots].Kind == player.Boot {
 		e.boots++
 	}
 	n := len(list) - e.boots
 	if n == 0 {
 		return list
 	}
-	move := &moves[r.intn(len(moves))]
-	for r.intn(heaviestMove) >= move.weight || move.fine && n > longSchedule {
-		move = &moves[r.intn(len(moves))]
+	move := &moves[r.Intn(len(moves))]
+	for r.Intn(heaviestMove) >= move.weight || move.fine && n > longSchedule {
+		move = &moves[r.Intn(len(moves))]
 	}
-	size := r.size(n)
-	if n > longSchedule/2 || r.oneIn(2) {
-		size = max(size, r.size(n))
+	size := r.Size(n)
+	if n > longSchedule/2 || r.OneIn(2) {
+		size = max(size, r.Size(n))
 	}
-	e.from = e.boots + min(max(r.intn(n-size+1+size/2)-size/4, 0), n-size) // the ends are as likely as the middle
+	e.from = e.boots + min(max(r.Intn(n-size+1+size/2)-size/4, 0), n-size) // the ends are as likely as the middle
 	e.to = e.from + size
-	e.one = list[e.from+r.intn(size)]
-	if s.ask.FaultPrice > 0 && r.oneIn(8) {
+	e.one = list[e.from+r.Intn(size)]
+	if s.ask.FaultPrice > 0 && r.OneIn(8) {
 		e.skipOperations()
 	} else {
 		move.apply(e)
@@ -80,10 +81,10 @@ func (s *search) mutate(list []step, m *manner) []step {
 	return e.list
 }
 
-func (e *edit) stretch() []step { return e.list[e.from:e.to] }
+func (e *edit) stretch() []player.Step { return e.list[e.from:e.to] }
 
 // withBoots is the stretch, and the first boots if it follows them.
-func (e *edit) withBoots() []step {
+func (e *edit) withBoots() []player.Step {
 	if e.from == e.boots {
 		return e.list[:e.to]
 	}
@@ -92,198 +93,198 @@ func (e *edit) withBoots() []step {
 
 // ids is an empty set of steps. A step's index in it is its id plus one.
 func (e *edit) ids() []bool {
-	e.marks = zeros(e.marks, len(e.current.steps)+1)
+	e.marks = append(e.marks[:0], make([]bool, len(e.current.steps)+1)...)
 	return e.marks
 }
 
-func (e *edit) drop(which func(step) bool) {
+func (e *edit) drop(which func(player.Step) bool) {
 	kept := slices.DeleteFunc(e.stretch(), which)
 	e.list = append(e.list[:e.from+len(kept)], e.list[e.to:]...)
 }
 
 // cut removes the stretch, and mostly its time too.
 func (e *edit) cut() {
-	if e.from > 0 && !e.random.oneIn(4) {
-		gap := max(e.list[e.to-1].at-e.list[e.from-1].at, 0)
+	if e.from > 0 && !e.Random.OneIn(4) {
+		gap := max(e.list[e.to-1].At-e.list[e.from-1].At, 0)
 		for i := e.to; i < len(e.list); i++ {
-			e.list[i].at -= gap
+			e.list[i].At -= gap
 		}
 	}
-	keepsFaults := e.random.oneIn(2)
+	keepsFaults := e.Random.OneIn(2)
 	for i := e.from; i < e.to; i++ {
-		e.list[i].at = 0
+		e.list[i].At = 0
 	}
-	e.drop(func(x step) bool { return x.kind < boot || !keepsFaults })
+	e.drop(func(x player.Step) bool { return x.Kind < player.Boot || !keepsFaults })
 }
 
 // splice cuts from one step to a later one of its type, perhaps with other nodes in the same roles.
 func (e *edit) splice() {
-	list, r := e.list, &e.random
+	list, r := e.list, &e.Random
 	i, j := e.from, min(e.to, len(list)-1)
-	if n := len(list) - e.boots; n > longSchedule/2 && r.oneIn(2) {
-		i, j = e.boots+r.size(n)-1, len(list)-r.size(n)
+	if n := len(list) - e.boots; n > longSchedule/2 && r.OneIn(2) {
+		i, j = e.boots+r.Size(n)-1, len(list)-r.Size(n)
 		i, j = min(i, j), max(i, j)
 	}
-	sameNode := r.oneIn(2)
+	sameNode := r.OneIn(2)
 	for k := j; k > i; k-- {
-		if list[k].typ == list[i].typ && list[k].kind == list[i].kind && (!sameNode || list[k].node == list[i].node) {
+		if list[k].Type == list[i].Type && list[k].Kind == list[i].Kind && (!sameNode || list[k].Node == list[i].Node) {
 			j = k
 			break
 		}
 	}
 	if !sameNode {
 		part, stays, renamed := list[j:], &list[i], &list[j]
-		if r.oneIn(2) {
+		if r.OneIn(2) {
 			part, stays, renamed = list[:i+1], renamed, stays
 		}
-		swap(part, stays.node, renamed.node)
-		swap(part, stays.from, renamed.from)
+		swap(part, stays.Node, renamed.Node)
+		swap(part, stays.From, renamed.From)
 	}
-	e.from, e.to, e.m.exact = i, j, false
-	if r.oneIn(2) {
+	e.from, e.to, e.m.Exact = i, j, false
+	if r.OneIn(2) {
 		e.carryDraws(0)
 	}
 	e.cut()
 }
 
 func (e *edit) dropNode() {
-	id, unheard := e.one.node, e.random.oneIn(2)
-	if e.random.oneIn(3) {
+	id, unheard := e.one.Node, e.Random.OneIn(2)
+	if e.Random.OneIn(3) {
 		e.carryDraws(id)
 	}
-	e.drop(func(x step) bool { return x.node == id || unheard && x.from == id && id != 0 })
+	e.drop(func(x player.Step) bool { return x.Node == id || unheard && x.From == id && id != 0 })
 }
 
 func (e *edit) dropType() {
-	everywhere := e.random.oneIn(2)
-	e.drop(func(x step) bool { return x.typ == e.one.typ && (everywhere || x.node == e.one.node) })
+	everywhere := e.Random.OneIn(2)
+	e.drop(func(x player.Step) bool { return x.Type == e.one.Type && (everywhere || x.Node == e.one.Node) })
 }
 
 // skipOperations lets a client begin with what it draws in a later step, in place of the operations before that.
 // Otherwise only faults could get it past those in few steps.
 func (e *edit) skipOperations() {
-	at := slices.IndexFunc(e.list[e.from:], func(x step) bool { return x.node.IsClient() && len(x.draws) > 0 })
+	at := slices.IndexFunc(e.list[e.from:], func(x player.Step) bool { return x.Node.IsClient() && len(x.Draws) > 0 })
 	if at < 0 {
 		return
 	}
 	at += e.from
 	later := e.list[at]
-	first := slices.IndexFunc(e.list[:e.boots], func(x step) bool { return x.node == later.node })
+	first := slices.IndexFunc(e.list[:e.boots], func(x player.Step) bool { return x.Node == later.Node })
 	if first < 0 {
 		return
 	}
-	e.list[first].draws = later.draws
+	e.list[first].Draws = later.Draws
 	for i := at + 1; i < len(e.list); i++ {
-		if e.list[i].source == later.id {
-			e.list[i].source = e.list[first].id
+		if e.list[i].Source == later.ID {
+			e.list[i].Source = e.list[first].ID
 		}
 	}
-	e.from, e.to, e.m.exact = e.boots, at+1, false
-	e.drop(func(x step) bool { return x.node == later.node || x.from == later.node })
+	e.from, e.to, e.m.Exact = e.boots, at+1, false
+	e.drop(func(x player.Step) bool { return x.Node == later.Node || x.From == later.Node })
 }
 
 // dropLeaves removes steps none of whose messages are delivered.
 func (e *edit) dropLeaves() {
-	sort := e.random.intn(4)
-	e.dropUnheard(func(x *step) bool {
-		return [...]bool{true, x.typ == e.one.typ, x.node == e.one.node, x.kind == timer}[sort]
+	sort := e.Random.Intn(4)
+	e.dropUnheard(func(x *player.Step) bool {
+		return [...]bool{true, x.Type == e.one.Type, x.Node == e.one.Node, x.Kind == player.Timer}[sort]
 	})
 }
 
 // dropIdle is dropLeaves for the steps of servers that change nothing, or no more than some others do.
 func (e *edit) dropIdle() {
 	var ignored uint64
-	for e.random.oneIn(2) {
-		ignored |= e.list[e.from+e.random.intn(e.to-e.from)].changes
+	for e.Random.OneIn(2) {
+		ignored |= e.list[e.from+e.Random.Intn(e.to-e.from)].Changes
 	}
-	e.dropUnheard(func(x *step) bool { return x.changes&^ignored == 0 && x.node.IsServer() })
+	e.dropUnheard(func(x *player.Step) bool { return x.Changes&^ignored == 0 && x.Node.IsServer() })
 }
 
-func (e *edit) dropUnheard(which func(*step) bool) {
+func (e *edit) dropUnheard(which func(*player.Step) bool) {
 	heard := e.ids()
 	for i := len(e.list) - 1; i >= e.from; i-- {
 		x := &e.list[i]
-		if i < min(e.to, len(e.list)-1) && !heard[x.id+1] && x.kind <= timer && which(x) {
+		if i < min(e.to, len(e.list)-1) && !heard[x.ID+1] && x.Kind <= player.Timer && which(x) {
 			*x = skipped
-		} else if x.kind == deliver {
-			heard[x.source+1] = true
+		} else if x.Kind == player.Deliver {
+			heard[x.Source+1] = true
 		}
 	}
-	e.drop(func(x step) bool { return x.kind == deliver && x.node == 0 })
+	e.drop(func(x player.Step) bool { return x.Kind == player.Deliver && x.Node == 0 })
 }
 
 // calm lets things happen on time.
 func (e *edit) calm() {
 	ownMessagesFirst(e.withBoots())
-	if e.random.oneIn(2) {
+	if e.Random.OneIn(2) {
 		endSyncs(e.withBoots())
 	}
-	if e.random.oneIn(2) {
+	if e.Random.OneIn(2) {
 		fireOnTime(e.withBoots())
 	}
 }
 
 // changeFault removes a crash or an injected fault, or changes it.
 func (e *edit) changeFault() {
-	r := &e.random
-	i := slices.IndexFunc(e.list[e.from:], func(x step) bool { return x.kind == crash || x.kind == inject })
+	r := &e.Random
+	i := slices.IndexFunc(e.list[e.from:], func(x player.Step) bool { return x.Kind == player.Crash || x.Kind == player.Inject })
 	if i < 0 {
 		e.cut()
 		return
 	}
 	switch x := &e.list[e.from+i]; {
-	case r.oneIn(2):
+	case r.OneIn(2):
 		*x = skipped
-	case x.kind == crash:
-		x.model, x.nth, x.draws = e.model.CrashModels[r.intn(len(e.model.CrashModels))], 0, nil
+	case x.Kind == player.Crash:
+		x.Model, x.Nth, x.Draws = e.Model.CrashModels[r.Intn(len(e.Model.CrashModels))], 0, nil
 	default: // it begins earlier
 		moved := *x
-		moved.at = 0
-		e.list = slices.Insert(slices.Delete(e.list, e.from+i, e.from+i+1), e.boots+r.intn(e.from+i-e.boots+1), moved)
+		moved.At = 0
+		e.list = slices.Insert(slices.Delete(e.list, e.from+i, e.from+i+1), e.boots+r.Intn(e.from+i-e.boots+1), moved)
 	}
 }
 
 // timing has some durations drawn again. It leaves out the timers that cause nothing, since they may no longer be due.
 func (e *edit) timing() {
-	if e.random.oneIn(2) {
+	if e.Random.OneIn(2) {
 		e.from, e.to = e.boots, len(e.list)
 	}
 	part := e.withBoots()
 	for i := range part {
 		x := &part[i]
-		x.draws = slices.Clone(x.draws)
-		for j := range x.draws {
-			x.draws[j].fresh = x.draws[j].duration && e.random.oneIn(2)
+		x.Draws = slices.Clone(x.Draws)
+		for j := range x.Draws {
+			x.Draws[j].Fresh = x.Draws[j].Duration && e.Random.OneIn(2)
 		}
 	}
-	e.dropUnheard(func(x *step) bool { return x.kind == timer && x.node.IsServer() })
-	e.m.hasty = true
+	e.dropUnheard(func(x *player.Step) bool { return x.Kind == player.Timer && x.Node.IsServer() })
+	e.m.Hasty = true
 }
 
 // rest changes which nodes may be paused.
 func (e *edit) rest() {
-	id, alone := e.nodes[e.random.intn(len(e.nodes))].id, e.random.oneIn(2)
-	awake := e.random.oneIn(3)
+	id, alone := e.Nodes[e.Random.Intn(len(e.Nodes))].ID, e.Random.OneIn(2)
+	awake := e.Random.OneIn(3)
 	part := e.withBoots()
 	for i := range part {
-		if x := &part[i]; x.node == id {
-			x.awake = awake
-		} else if alone && x.node.IsServer() {
-			x.awake = !awake && e.model.MaxDown < e.model.Servers
+		if x := &part[i]; x.Node == id {
+			x.Awake = awake
+		} else if alone && x.Node.IsServer() {
+			x.Awake = !awake && e.Model.MaxDown < e.Model.Servers
 		}
 	}
 	if !awake {
-		e.drop(func(x step) bool { return x.node == id && x.kind == timer })
+		e.drop(func(x player.Step) bool { return x.Node == id && x.Kind == player.Timer })
 	}
 }
 
 // changeDraw has one value drawn again.
 func (e *edit) changeDraw() {
-	r := &e.random
+	r := &e.Random
 	for range 10 {
-		if x := &e.list[r.intn(len(e.list))]; len(x.draws) > 0 {
-			x.draws = slices.Clone(x.draws)
-			x.draws[r.intn(len(x.draws))].fresh = true
+		if x := &e.list[r.Intn(len(e.list))]; len(x.Draws) > 0 {
+			x.Draws = slices.Clone(x.Draws)
+			x.Draws[r.Intn(len(x.Draws))].Fresh = true
 			return
 		}
 	}
@@ -293,7 +294,7 @@ func (e *edit) changeDraw() {
 // to the start, with those that it follows from.
 func (e *edit) shift() {
 	part := e.list[e.from:min(e.to+1, len(e.list))]
-	back, wholeNodes := e.random.oneIn(2), e.random.oneIn(2)
+	back, wholeNodes := e.Random.OneIn(2), e.Random.OneIn(2)
 	if back {
 		slices.Reverse(part)
 		defer slices.Reverse(part)
@@ -301,18 +302,18 @@ func (e *edit) shift() {
 	moves, moved, stay := e.ids(), e.spare[:0], part[:0]
 	var nodes uint64
 	for i, x := range part {
-		after, before := x.source+1, x.id+1
+		after, before := x.Source+1, x.ID+1
 		if back {
 			after, before = before, after
 		}
-		if i > 0 && nodes>>place(x.node)&1 == 0 && (after == 0 || !moves[after]) {
+		if i > 0 && nodes>>player.Place(x.Node)&1 == 0 && (after == 0 || !moves[after]) {
 			stay = append(stay, x)
 			continue
 		}
 		if wholeNodes {
-			nodes |= 1 << place(x.node)
+			nodes |= 1 << player.Place(x.Node)
 		}
-		moves[before], x.at, x.late = true, 0, !back && x.kind == timer
+		moves[before], x.At, x.Late = true, 0, !back && x.Kind == player.Timer
 		moved = append(moved, x)
 	}
 	copy(part[len(stay):], moved)
@@ -321,35 +322,35 @@ func (e *edit) shift() {
 
 // insert adds a random step, or replaces the stretch with steps of a healthy run.
 func (e *edit) insert() {
-	x := step{kind: anyStep, id: none, source: none}
-	if e.random.oneIn(3) {
-		x.kind, x.nth = healthy, int32(e.random.size(e.to-e.from))
+	x := player.Step{Kind: player.AnyStep, ID: player.None, Source: player.None}
+	if e.Random.OneIn(3) {
+		x.Kind, x.Nth = player.Healthy, int32(e.Random.Size(e.to-e.from))
 		e.cut()
 	}
-	e.list, e.m.exact = slices.Insert(e.list, e.from, x), false
+	e.list, e.m.Exact = slices.Insert(e.list, e.from, x), false
 }
 
 func (e *edit) rename() {
-	a, r := e.one.node, &e.random
-	if e.one.from != 0 && r.oneIn(2) {
-		a = e.one.from
+	a, r := e.one.Node, &e.Random
+	if e.one.From != 0 && r.OneIn(2) {
+		a = e.one.From
 	}
-	b := sim.Server(1 + r.intn(max(e.model.Servers, 1)))
+	b := sim.Server(1 + r.Intn(max(e.Model.Servers, 1)))
 	if a.IsClient() {
-		b = sim.Client(1 + r.intn(max(e.model.Clients, 1)))
+		b = sim.Client(1 + r.Intn(max(e.Model.Clients, 1)))
 	}
-	if e.node(b) != nil {
-		swap([][]step{e.list, e.list[e.from:], e.list[:e.to], e.stretch()}[r.intn(4)], a, b)
+	if e.Node(b) != nil {
+		swap([][]player.Step{e.list, e.list[e.from:], e.list[:e.to], e.stretch()}[r.Intn(4)], a, b)
 	}
-	e.m.exact = false
+	e.m.Exact = false
 }
 
 // rematch delivers another message in the place of one.
 func (e *edit) rematch() {
 	x := &e.list[e.to-1]
-	for try := 0; try < 20 && x.kind == deliver; try++ {
-		if other := &e.list[e.random.intn(e.to)]; other.sent&bit(x.typ, x.node) != 0 && other.id != x.source {
-			x.from, x.source = other.node, other.id
+	for try := 0; try < 20 && x.Kind == player.Deliver; try++ {
+		if other := &e.list[e.Random.Intn(e.to)]; other.Sent&player.Bit(x.Type, x.Node) != 0 && other.ID != x.Source {
+			x.From, x.Source = other.Node, other.ID
 			return
 		}
 	}
@@ -357,7 +358,7 @@ func (e *edit) rematch() {
 }
 
 // swap exchanges the names of two servers, or of two clients.
-func swap(list []step, a, b sim.NodeID) {
+func swap(list []player.Step, a, b sim.NodeID) {
 	if a == 0 || b == 0 || a == b || a.IsClient() != b.IsClient() {
 		return
 	}
@@ -369,11 +370,11 @@ func swap(list []step, a, b sim.NodeID) {
 	}
 	for i := range list {
 		x := &list[i]
-		x.node, x.from = other(x.node), other(x.from)
-		if x.kind == inject {
-			f := *x.key.(*fault)
+		x.Node, x.From = other(x.Node), other(x.From)
+		if x.Kind == player.Inject {
+			f := *x.Key.(*player.Fault)
 			f.Fault = faults.Rename(f.Fault, other)
-			x.key = &f
+			x.Key = &f
 		}
 	}
 }
@@ -388,20 +389,20 @@ func (e *edit) carryDraws(only sim.NodeID) {
 	type place struct{ step, draw int }
 	last := map[key]place{}
 	for i := e.from; i < e.to; i++ {
-		for j, d := range e.list[i].draws {
-			if node := e.list[i].node; only == 0 || node == only {
-				last[key{node, d.name}] = place{i, j}
+		for j, d := range e.list[i].Draws {
+			if node := e.list[i].Node; only == 0 || node == only {
+				last[key{node, d.Name}] = place{i, j}
 			}
 		}
 	}
 	for i := e.from - 1; i >= 0 && len(last) > 0; i-- {
 		x := &e.list[i]
-		for j, d := range x.draws {
-			if at, ok := last[key{x.node, d.name}]; ok {
+		for j, d := range x.Draws {
+			if at, ok := last[key{x.Node, d.Name}]; ok {
 				late := &e.list[at.step]
-				x.draws, late.draws = slices.Clone(x.draws), slices.Clone(late.draws)
-				x.draws[j], late.draws[at.draw] = late.draws[at.draw], d
-				delete(last, key{x.node, d.name})
+				x.Draws, late.Draws = slices.Clone(x.Draws), slices.Clone(late.Draws)
+				x.Draws[j], late.Draws[at.draw] = late.Draws[at.draw], d
+				delete(last, key{x.Node, d.Name})
 			}
 		}
 	}
@@ -409,43 +410,43 @@ func (e *edit) carryDraws(only sim.NodeID) {
 
 // closeGap shortens the time between two steps, the longest times most often.
 func (e *edit) closeGap() {
-	at := sim.Time(e.random.below(int64(max(e.list[len(e.list)-1].at, 1))))
-	i := slices.IndexFunc(e.list, func(x step) bool { return x.at > at })
+	at := sim.Time(e.Random.Below(int64(max(e.list[len(e.list)-1].At, 1))))
+	i := slices.IndexFunc(e.list, func(x player.Step) bool { return x.At > at })
 	if i <= 0 {
 		return
 	}
-	by := e.list[i].at - at
+	by := e.list[i].At - at
 	for ; i < len(e.list); i++ {
-		e.list[i].at -= by
+		e.list[i].At -= by
 	}
-	e.m.hasty = false
+	e.m.Hasty = false
 }
 
 // redrive leaves it to the player how the clients come to send their requests, perhaps to servers in other roles.
 func (e *edit) redrive() {
-	r := &e.random
-	if servers := e.model.Servers; servers > 1 && r.oneIn(2) {
-		swap(e.list, sim.Server(1+r.intn(servers)), sim.Server(1+r.intn(servers)))
+	r := &e.Random
+	if servers := e.Model.Servers; servers > 1 && r.OneIn(2) {
+		swap(e.list, sim.Server(1+r.Intn(servers)), sim.Server(1+r.Intn(servers)))
 		e.from, e.to = e.boots, len(e.list)
 	}
-	e.drop(func(x step) bool { return x.node.IsClient() && x.kind == timer && len(x.draws) == 0 })
-	e.m.exact, e.m.drive, e.m.hasty = false, true, true
+	e.drop(func(x player.Step) bool { return x.Node.IsClient() && x.Kind == player.Timer && len(x.Draws) == 0 })
+	e.m.Exact, e.m.Drive, e.m.Hasty = false, true, true
 }
 
 // postpone repeats the delivery that has armed an overdue timer, as a heartbeat puts off an election.
 func (e *edit) postpone() {
 	for i := e.from; i < len(e.list); i++ {
-		overtook := e.list[i].overtook
-		if e.list[i].id == none || overtook == none || e.current.steps[overtook].kind != deliver || e.random.oneIn(3) {
+		overtook := e.list[i].Overtook
+		if e.list[i].ID == player.None || overtook == player.None || e.current.steps[overtook].Kind != player.Deliver || e.Random.OneIn(3) {
 			continue
 		}
 		x := e.current.steps[overtook]
-		x.id, x.again, x.at, x.draws = none, true, e.list[i].at, nil
-		if e.random.oneIn(2) { // a later message of its kind
-			x.source, x.at = none, 0
-			i -= e.random.intn(max(i-int(overtook), 1))
+		x.ID, x.Again, x.At, x.Draws = player.None, true, e.list[i].At, nil
+		if e.Random.OneIn(2) { // a later message of its kind
+			x.Source, x.At = player.None, 0
+			i -= e.Random.Intn(max(i-int(overtook), 1))
 		}
-		e.list, e.m.exact = slices.Insert(e.list, i, x), false
+		e.list, e.m.Exact = slices.Insert(e.list, i, x), false
 		return
 	}
 	e.dropNode()

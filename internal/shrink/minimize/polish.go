@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"distsim/faults"
+	"distsim/internal/run/player"
 )
 
 // tiny is up to how many steps a fault weighs more than a step.
@@ -16,30 +17,30 @@ func (s *search) fewerFaults() {
 		return
 	}
 	patience := 5
-	s.faultPrice = max(s.faultPrice, 1)
+	s.FaultPrice = max(s.FaultPrice, 1)
 	if s.result.steps <= tiny {
-		s.faultPrice, patience = max(s.faultPrice, faultCost), 60
+		s.FaultPrice, patience = max(s.FaultPrice, player.FaultCost), 60
 	}
-	if !s.fails(s.best.steps, s.best.replay()) {
+	if !s.Fails(s.best.steps, s.best.replay()) {
 		return
 	}
-	if s.cost == s.best.cost {
+	if s.Cost == s.best.cost {
 		patience /= 5
 	}
-	s.best.cost = s.cost
-	s.until = s.spent + s.ask.Budget/10
+	s.best.cost = s.Cost
+	s.until = s.Spent + s.ask.Budget/10
 	s.restart(s.best, legal)
 	s.anneal(patience)
 	for try := 0; try < 3 && s.settle() && s.hasSeveralFaults() && !s.exhausted(); try++ {
 		s.current = s.first
 		s.reprice()
-		s.descend(stepCost / 2)
+		s.descend(player.StepCost / 2)
 	}
 }
 
 // hasSeveralFaults reports whether the best schedule is tiny, and costs more than its steps and one fault.
 func (s *search) hasSeveralFaults() bool {
-	return s.result.steps <= tiny && s.best.cost >= s.result.steps*stepCost+2*(crashCost-stepCost)
+	return s.result.steps <= tiny && s.best.cost >= s.result.steps*player.StepCost+2*(player.CrashCost-player.StepCost)
 }
 
 // polish gives the best schedule the usual latencies, and removes from its plan what makes it no shorter.
@@ -48,10 +49,10 @@ func (s *search) polish() {
 	if s.best.steps == nil {
 		return
 	}
-	s.until = s.spent + s.ask.Budget/20
-	for _, m := range []manner{{usual: true, hasty: true}, {usual: true}} {
-		m.exact, m.strictTo, m.limit = true, unlimited, s.best.cost
-		if s.exhausted() || !s.fails(s.best.steps, m) || s.debt > 0 {
+	s.until = s.Spent + s.ask.Budget/20
+	for _, m := range []player.Manner{{Usual: true, Hasty: true}, {Usual: true}} {
+		m.Exact, m.StrictTo, m.Limit = true, player.Unlimited, s.best.cost
+		if s.exhausted() || !s.Fails(s.best.steps, m) || s.Debt > 0 {
 			continue
 		}
 		c := s.candidate()
@@ -60,7 +61,7 @@ func (s *search) polish() {
 			break
 		}
 	}
-	s.until = min(s.until, s.spent+s.spent/2)
+	s.until = min(s.until, s.Spent+s.Spent/2)
 	for i := len(s.result.plan.Faults) - 1; i >= 0 && !s.exhausted(); i-- {
 		// Another fault may be what lets an override happen, and what repairs its damage.
 		if plan := s.result.plan.Clone(); plan.Faults[i].Fault.Kind() == "pause" {

@@ -4,219 +4,161 @@ import (
 	"cmp"
 	"slices"
 
+	"distsim/internal/run/player"
 	"distsim/sim"
 )
 
 // Many debts come only from the times and the order that the list gives to independent steps. What the steps need of
 // their times is a system of difference constraints. Its least solution is a schedule with the same causes and fewer debts.
 
-// A bound says that one step happens at least a gap after another. With a negative gap it is a deadline for the other.
-type bound struct {
-	from, to int32
-	gap      sim.Time
-}
-
-// A wait is a timer that was armed when a step of its node began, or when the run ended.
-type wait struct {
-	armed, step int32 // step is none at the end
-	period      sim.Time
-	fires       bool // in that step
-}
-
-// timing collects the constraints of a run, and solves them.
-type timing struct {
-	causes    []bound // in the order of their later steps
-	deadlines []bound
-	waits     []wait
-
+// solver is the memory for solving them.
+type solver struct {
 	times []sim.Time
-	after [][]bound // by bound.from
-	undo  []bound   // earlier times, as gaps
+	after [][]player.Bound // by bound.from
+	undo  []player.Bound   // earlier times, as gaps
 }
-
-// noteStep adds the constraints of a step that begins.
-func (p *player) noteStep(n *node, o *step) {
-	o.previous = n.latest
-	if n.latest != none {
-		gap := max(n.busyUntil-p.out[n.latest].at, 0)
-		if o.kind == boot {
-			gap = p.downtime
-		}
-		p.causes = append(p.causes, bound{n.latest, o.id, gap})
-	}
-	if o.kind != crash || !p.sleeps(n) {
-		p.noteWaits(n, o.id)
-	}
-}
-
-// sleeps reports whether the model lets a node be paused at any time.
-func (p *player) sleeps(n *node) bool {
-	return n.pauses && (n.id.IsClient() || p.model.MaxDown >= p.model.Servers)
-}
-
-func (p *player) noteWaits(n *node, step int32) {
-	for i := range n.timers {
-		t := &n.timers[i]
-		if armed := get(p.byRecord, int(t.Step)); armed != none {
-			p.waits = append(p.waits, wait{armed: armed, step: step, period: sim.Time(t.Due) - p.out[armed].at, fires: t == p.firing})
-		}
-	}
-}
-
-// noteDelivery adds the constraints of the message of the latest step.
-func (p *player) noteDelivery(m *message) {
-	step, held, flight := int32(len(p.out)-1), min(m.sent-p.out[m.source].at, 2*p.sync.usual), p.message
-	if m.From == m.To {
-		flight = span{most: 4 * p.margin()}
-	}
-	p.causes = append(p.causes, bound{m.after, step, m.sent - p.out[m.after].at + flight.least})
-	p.deadlines = append(p.deadlines, bound{step, m.after, -held - flight.most})
-}
-
-// margin separates steps. It leaves room for the nanoseconds by which the player orders simultaneous ones.
-func (p *player) margin() sim.Time { return p.message.least/500 + 20 }
 
 // retimed returns the steps that have just run, at the earliest times that meet as many deadlines as possible.
 // With later, no step happens earlier than it has, for nodes that read their clocks.
-func (p *player) retimed(steps []step, later bool) []step {
-	list, margin := slices.Clone(steps), p.margin()
+func (s *search) retimed(steps []player.Step, later bool) []player.Step {
+	list, margin := slices.Clone(steps), s.Margin()
 	end := int32(len(list))
-	p.times = zeros(p.times, len(list)+1)
-	p.after = slices.Grow(p.after[:0], len(list)+1)[:len(list)+1]
-	for i := range p.after {
-		p.after[i] = p.after[i][:0]
+	s.times = append(s.times[:0], make([]sim.Time, len(list)+1)...)
+	s.after = slices.Grow(s.after[:0], len(list)+1)[:len(list)+1]
+	for i := range s.after {
+		s.after[i] = s.after[i][:0]
 	}
 	for i := range list {
-		p.times[i] = list[0].at
+		s.times[i] = list[0].At
 		if later {
-			p.times[i] = list[i].at
+			s.times[i] = list[i].At
 		}
-		p.causes = append(p.causes, bound{int32(i), end, 0})
+		s.Causes = append(s.Causes, player.Bound{From: int32(i), To: end})
 	}
-	p.orderFaults(list)
-	p.orderOperations()
-	optional := p.boundWaits(list)
-	slices.SortFunc(p.causes, func(a, b bound) int { return int(a.to - b.to) })
-	for _, b := range p.causes {
-		b.gap += margin
-		p.times[b.to] = max(p.times[b.to], p.times[b.from]+b.gap)
-		p.after[b.from] = append(p.after[b.from], b)
+	s.orderFaults(list)
+	s.orderOperations()
+	optional := s.boundWaits(list)
+	slices.SortFunc(s.Causes, func(a, b player.Bound) int { return int(a.To - b.To) })
+	for _, b := range s.Causes {
+		b.Gap += margin
+		s.times[b.To] = max(s.times[b.To], s.times[b.From]+b.Gap)
+		s.after[b.From] = append(s.after[b.From], b)
 	}
-	p.rank(p.deadlines)
-	p.rank(optional)
-	for _, b := range append(p.deadlines, optional...) {
-		b.gap += margin
-		p.impose(b)
+	s.rank(s.Deadlines)
+	s.rank(optional)
+	for _, b := range append(s.Deadlines, optional...) {
+		b.Gap += margin
+		s.impose(b)
 	}
-	p.markLateTimers(list)
+	s.markLateTimers(list)
 	for i := range list {
-		list[i].at = p.times[i]
+		list[i].At = s.times[i]
 	}
-	slices.SortStableFunc(list, func(a, b step) int { return cmp.Compare(a.at, b.at) })
+	slices.SortStableFunc(list, func(a, b player.Step) int { return cmp.Compare(a.At, b.At) })
 	return list
 }
 
 // rank orders deadlines, of which the first win a conflict: mostly those of long timers, which do the most harm.
-func (p *player) rank(deadlines []bound) {
+func (s *search) rank(deadlines []player.Bound) {
 	for i := range deadlines {
-		j := p.random.intn(i + 1)
+		j := s.Random.Intn(i + 1)
 		deadlines[i], deadlines[j] = deadlines[j], deadlines[i]
 	}
-	if !p.random.oneIn(4) {
-		slices.SortStableFunc(deadlines, func(a, b bound) int { return cmp.Compare(a.gap, b.gap) })
+	if !s.Random.OneIn(4) {
+		slices.SortStableFunc(deadlines, func(a, b player.Bound) int { return cmp.Compare(a.Gap, b.Gap) })
 	}
 }
 
 // orderFaults keeps each step on its side of the injected faults, and limited crashes in their order.
-func (p *player) orderFaults(list []step) {
+func (s *search) orderFaults(list []player.Step) {
 	barrier, down := int32(0), int32(0)
-	for i := int32(p.boots); i < int32(len(list)); i++ {
+	for i := int32(s.Boots); i < int32(len(list)); i++ {
 		if i > 0 {
-			p.causes = append(p.causes, bound{barrier, i, 0})
+			s.Causes = append(s.Causes, player.Bound{From: barrier, To: i})
 		}
-		switch k := list[i].kind; {
-		case k == inject || k == heal:
+		switch k := list[i].Kind; {
+		case k == player.Inject || k == player.Heal:
 			for ; barrier < i; barrier++ {
-				p.causes = append(p.causes, bound{barrier, i, 0})
+				s.Causes = append(s.Causes, player.Bound{From: barrier, To: i})
 			}
-		case (k == crash || k == boot) && p.model.MaxDown < p.model.Servers && i > 0:
-			p.causes = append(p.causes, bound{down, i, 0})
+		case (k == player.Crash || k == player.Boot) && s.Model.MaxDown < s.Model.Servers && i > 0:
+			s.Causes = append(s.Causes, player.Bound{From: down, To: i})
 			down = i
 		}
 	}
 }
 
 // orderOperations keeps an operation of the violation after those of them that had returned when it was invoked.
-func (p *player) orderOperations() {
+func (s *search) orderOperations() {
 	stepOf := func(record uint64) int32 {
-		i, _ := slices.BinarySearchFunc(p.facts, record, func(f stepFacts, r uint64) int { return cmp.Compare(f.record, r) })
+		i, _ := slices.BinarySearchFunc(s.Facts, record, func(f player.StepFacts, r uint64) int { return cmp.Compare(f.Record, r) })
 		return int32(i - 1)
 	}
-	ops := p.world.PeekHistory()
-	if len(p.blamed) == 0 || p.random.oneIn(2) {
-		ops = p.blamed
+	ops := s.World.PeekHistory()
+	if len(s.Blamed) == 0 || s.Random.OneIn(2) {
+		ops = s.Blamed
 	}
 	for i := range ops {
 		for j := range ops {
-			if r := ops[i].Returned; r != 0 && r < ops[j].Invoked && stepOf(r) != none && stepOf(r) < stepOf(ops[j].Invoked) {
-				p.causes = append(p.causes, bound{stepOf(r), stepOf(ops[j].Invoked), 0})
+			if r := ops[i].Returned; r != 0 && r < ops[j].Invoked && stepOf(r) != player.None && stepOf(r) < stepOf(ops[j].Invoked) {
+				s.Causes = append(s.Causes, player.Bound{From: stepOf(r), To: stepOf(ops[j].Invoked)})
 			}
 		}
 	}
 }
 
 // boundWaits adds the constraints of timers. It returns the deadlines that only spare a pause.
-func (p *player) boundWaits(list []step) (optional []bound) {
-	for _, w := range p.waits {
+func (s *search) boundWaits(list []player.Step) (optional []player.Bound) {
+	for _, w := range s.Waits {
 		switch {
-		case w.step == none:
-			optional = append(optional, bound{int32(len(list)), w.armed, -w.period})
-		case w.fires:
-			p.causes = append(p.causes, bound{w.armed, w.step, w.period - p.margin()})
-			onTime := bound{w.step, w.armed, -w.period - p.margin()}
-			if p.node(list[w.step].node).pauses {
+		case w.Step == player.None:
+			optional = append(optional, player.Bound{From: int32(len(list)), To: w.Armed, Gap: -w.Period})
+		case w.Fires:
+			s.Causes = append(s.Causes, player.Bound{From: w.Armed, To: w.Step, Gap: w.Period - s.Margin()})
+			onTime := player.Bound{From: w.Step, To: w.Armed, Gap: -w.Period - s.Margin()}
+			if s.Node(list[w.Step].Node).Pauses {
 				optional = append(optional, onTime)
-				onTime.gap = -w.period - p.most
+				onTime.Gap = -w.Period - s.Most
 			}
-			p.deadlines = append(p.deadlines, onTime)
+			s.Deadlines = append(s.Deadlines, onTime)
 		default:
-			p.deadlines = append(p.deadlines, bound{w.step, w.armed, -w.period})
+			s.Deadlines = append(s.Deadlines, player.Bound{From: w.Step, To: w.Armed, Gap: -w.Period})
 		}
 	}
 	return optional
 }
 
 // impose adds a deadline and delays steps to meet it, unless that is impossible.
-func (p *player) impose(deadline bound) {
-	p.undo = p.undo[:0]
+func (s *search) impose(deadline player.Bound) {
+	s.undo = s.undo[:0]
 	possible := true
-	delay := func(b bound) {
-		if at := p.times[b.from] + b.gap; at > p.times[b.to] {
-			possible = possible && b.to != deadline.from && int(b.to) >= p.boots
-			p.undo = append(p.undo, bound{to: b.to, gap: p.times[b.to]})
-			p.times[b.to] = at
+	delay := func(b player.Bound) {
+		if at := s.times[b.From] + b.Gap; at > s.times[b.To] {
+			possible = possible && b.To != deadline.From && int(b.To) >= s.Boots
+			s.undo = append(s.undo, player.Bound{To: b.To, Gap: s.times[b.To]})
+			s.times[b.To] = at
 		}
 	}
 	delay(deadline)
-	for i := 0; i < len(p.undo) && possible; i++ {
-		for _, b := range p.after[p.undo[i].to] {
+	for i := 0; i < len(s.undo) && possible; i++ {
+		for _, b := range s.after[s.undo[i].To] {
 			delay(b)
 		}
 	}
 	if possible {
-		p.after[deadline.from] = append(p.after[deadline.from], deadline)
+		s.after[deadline.From] = append(s.after[deadline.From], deadline)
 		return
 	}
-	for _, old := range slices.Backward(p.undo) {
-		p.times[old.to] = old.gap
+	for _, old := range slices.Backward(s.undo) {
+		s.times[old.To] = old.Gap
 	}
 }
 
 // markLateTimers lets the timers wait whose steps now come after they are due.
-func (p *player) markLateTimers(list []step) {
-	for _, w := range p.waits {
-		if w.fires {
-			list[w.step].late = p.times[w.step] > p.times[w.armed]+w.period
+func (s *search) markLateTimers(list []player.Step) {
+	for _, w := range s.Waits {
+		if w.Fires {
+			list[w.Step].Late = s.times[w.Step] > s.times[w.Armed]+w.Period
 		}
 	}
 }

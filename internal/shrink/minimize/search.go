@@ -5,34 +5,33 @@ import (
 	"slices"
 
 	"distsim/faults"
-	"distsim/internal/evidence"
 	"distsim/internal/resources/overrun"
-	"distsim/sim"
+	"distsim/internal/run"
+	"distsim/internal/run/player"
 )
 
-// Search looks for a plan of few steps that fails as one with listed faults does. It calls better with each that
-// it finds. Unless it is stopped, they depend only on its arguments.
-func Search(system System, plan faults.Plan, ask *evidence.Minimize, better func(faults.Plan)) evidence.Minimized {
-	s := &search{judge: judge{system: system, ask: ask, guard: overrun.Resume(ask.Allowance)}, better: better, until: ask.Budget}
-	s.random, s.harm = random(ask.Salt), map[uint64]int{}
-	s.best.cost, s.pending.cost = unlimited, unlimited
-	s.faultPrice = ask.FaultPrice * stepCost
+// Search looks for a plan of few steps that fails as one with listed faults does. It is a [run.Search].
+// Unless it is stopped, its results depend only on its arguments.
+func Search(system player.System, plan faults.Plan, ask *run.Minimize, better func(faults.Plan)) run.Minimized {
+	s := &search{Judge: player.NewJudge(system, ask.Restrictions, overrun.Resume(ask.Allowance)), ask: ask, better: better, until: ask.Budget}
+	s.Random, s.Harm = player.Random(ask.Salt), map[uint64]int{}
+	s.best.cost, s.pending.cost = player.Unlimited, player.Unlimited
+	s.FaultPrice = ask.FaultPrice * player.StepCost
 	converged := true
 	if s.begin(plan) {
 		converged = s.minimize()
 		s.fewerFaults()
 		s.polish()
 	}
-	return evidence.Minimized{Converged: converged, Runs: s.runs, Work: s.spent, Overrun: s.guard.Reason()}
+	return run.Minimized{Converged: converged, Runs: s.Runs, Work: s.Spent, Overrun: s.Guard.Reason()}
 }
 
 // A search lowers the cost of a failing schedule.
 type search struct {
-	judge
+	*player.Judge
+	ask    *run.Minimize
 	better func(faults.Plan)
 	until  uint64 // the work at which the running stage ends
-
-	latencies map[topic]odds // the streaks of those that the failing run has drawn
 
 	first     candidate // from which descents start
 	current   candidate
@@ -48,8 +47,9 @@ type search struct {
 
 	// Memory for edits.
 	edit          edit
-	buffer, spare []step
+	buffer, spare []player.Step
 	marks         []bool
+	solver
 }
 
 const (
@@ -58,32 +58,26 @@ const (
 )
 
 func (s *search) exhausted() bool {
-	return s.spent >= s.until || s.ask.Stop != nil && s.ask.Stop() || s.guard.Ends()
+	return s.Spent >= s.until || s.ask.Stop != nil && s.ask.Stop() || s.Guard.Ends()
 }
 
 func (s *search) totalOf(c *candidate) int { return c.cost + s.rate*c.debt }
 
 // begin records the failing run, and finds the cheapest way in which the player repeats its failure.
 func (s *search) begin(plan faults.Plan) bool {
-	plan.Expect = nil
-	r, v := record(s.system, &plan, s.ask)
-	s.count(v)
-	if !v.Fails || r.world == nil {
+	r, v := s.Record(plan)
+	if r == nil {
 		return false
 	}
-	s.limits, s.start, s.base = r.limits, r.start, plan
-	s.latencies = r.luck.allowance().streaks
-	s.base.Faults, s.base.Overrides, s.base.Reseed, s.base.MaxChaos = []faults.Entry{}, nil, nil, 0
-	s.how = How{Chooser: func(sim.Chooser) sim.Chooser { return &s.player }, Direct: s.direct, Patience: 1}
-	repeats := func(steps int) bool { return s.repeats(r.steps[:steps], plan.Calm) }
-	before, _ := slices.BinarySearch(r.records, v.Record+1)
+	repeats := func(steps int) bool { return s.repeats(r.Steps[:steps], plan.Calm) }
+	before, _ := slices.BinarySearch(r.Records, v.Record+1)
 	if !v.Stalled && !v.OfEnd && repeats(before) {
 		return true
 	}
-	s.whole = true
-	s.endsFaults = !s.isTooEarly()
-	for _, s.losesRest = range []bool{true, false} {
-		for i, steps := range r.phases {
+	s.Whole = true
+	s.EndsFaults = !s.isTooEarly()
+	for _, s.LosesRest = range []bool{true, false} {
+		for i, steps := range r.Phases {
 			if (i == 0 || steps <= before) && repeats(steps) {
 				return true
 			}
@@ -94,53 +88,40 @@ func (s *search) begin(plan faults.Plan) bool {
 
 // repeats starts from a recorded schedule, if that fails under some rules. Where single messages cannot be lost, it prefers
 // those under which all arrive: otherwise debts would take the place of the partitions that the failure needs.
-func (s *search) repeats(list []step, wasCalm bool) bool {
+func (s *search) repeats(list []player.Step, wasCalm bool) bool {
 	under := func(calm, skipsMessages bool) bool {
-		s.base.Calm, s.skipsMessages = calm, skipsMessages
-		return s.fails(list, manner{exact: true, lucky: true, limit: unlimited})
+		s.Base.Calm, s.SkipsMessages = calm, skipsMessages
+		return s.Fails(list, player.Manner{Exact: true, Lucky: true, Limit: player.Unlimited})
 	}
-	s.allowBackgroundLoss(false)
+	s.AllowBackgroundLoss(false)
 	switch {
 	case under(true, false):
 	case !wasCalm && under(false, false):
-	case !wasCalm && s.allowBackgroundLoss(true) && under(false, false):
-	case !s.hasDeadlines() || !under(wasCalm, true):
+	case !wasCalm && s.AllowBackgroundLoss(true) && under(false, false):
+	case !s.HasDeadlines() || !under(wasCalm, true):
 		return false
 	}
-	s.allowLuck()
+	s.AllowLuck()
 	s.restart(s.candidate(), 0)
 	s.consider(s.current)
 	return true
 }
 
-// allowLuck follows the first replay of the failing run.
-func (s *search) allowLuck() {
-	s.tolerated, s.allowed = s.luck.allowance(), s.luck.allowance()
-	for _, x := range s.luck.series {
-		if topic := x.key.topic; topic.purpose == sim.ForLatency {
-			s.allowed.streaks[topic] = s.latencies[topic]
-		}
-	}
-	if s.luck.exceeds(&s.allowed, s.most) {
-		s.debt += 2
-	}
-}
-
 // isTooEarly reports whether a run without faults fails only if its fault phase ends at once, as one with a slow start does.
 func (s *search) isTooEarly() bool {
-	early := s.base
+	early := s.Base
 	early.MinChaos, early.MaxChaos = 0, 1
 	if _, fails := s.measure(early, nil); !fails {
 		return false
 	}
-	_, fails := s.measure(s.base, nil)
+	_, fails := s.measure(s.Base, nil)
 	return !fails
 }
 
 // restart goes on from a candidate, with a price for debts.
 func (s *search) restart(c candidate, rate int) {
 	s.current, s.rate = c, rate
-	s.lowest, s.gained = s.totalOf(&c), s.runs
+	s.lowest, s.gained = s.totalOf(&c), s.Runs
 }
 
 // consider keeps a candidate if it is the best one without debts. It reports false if the scheduler refutes it.
@@ -158,14 +139,14 @@ func (s *search) consider(c candidate) bool {
 // settle confirms the pending candidate, if there is one.
 func (s *search) settle() bool {
 	c := s.pending
-	s.pending.cost = unlimited
+	s.pending.cost = player.Unlimited
 	if c.cost >= s.best.cost {
 		return true
 	}
 	r, ok := s.confirm(&c)
 	if !ok {
 		s.wary = true
-		s.how.Patience = min(2*s.how.Patience, fullPatience)
+		s.How.Patience = min(2*s.How.Patience, fullPatience)
 		return false
 	}
 	s.best, s.result = c, r
@@ -181,7 +162,7 @@ func (s *search) minimize() bool {
 	for round, idle := 1, 0; s.hasRoom(); round++ {
 		before := s.best.cost
 		s.descend(min(2*round, 4))
-		descent = cmp.Or(descent, s.spent)
+		descent = cmp.Or(descent, s.Spent)
 		idle++
 		if s.best.cost < before-before/20 {
 			idle = 0
@@ -190,10 +171,10 @@ func (s *search) minimize() bool {
 			return true
 		}
 		stuck := s.current.debt >= 2*len(s.current.steps)                                  // with debts that no small change repays
-		if stuck || (idle%2 == 1 || s.current.debt > 0) && s.spent+descent*3/2 < s.until { // another path may end lower
+		if stuck || (idle%2 == 1 || s.current.debt > 0) && s.Spent+descent*3/2 < s.until { // another path may end lower
 			s.current = s.first
 		}
-		s.skipsMessages = round%2 == 1
+		s.SkipsMessages = round%2 == 1
 		s.reprice()
 	}
 	return false
@@ -205,7 +186,7 @@ func (s *search) descend(cheap int) {
 	before := s.best.cost
 	s.restart(s.current, cheap)
 	s.within(60, func() { s.anneal(5) })
-	for rate := stepCost / 2; rate < dear && s.current.debt > 0; rate *= 2 {
+	for rate := player.StepCost / 2; rate < dear && s.current.debt > 0; rate *= 2 {
 		s.restart(s.current, rate)
 		s.within(30, func() { s.anneal(4) })
 	}
@@ -232,10 +213,10 @@ func (s *search) force() {
 	for i := 0; i < tries && min(s.best.cost, s.pending.cost) > limit/3*2 && !s.exhausted(); i++ {
 		m := s.anyManner()
 		list := s.mutate(s.copy(), &m)
-		unset(list, func(x *step) *bool { return &x.quits })
-		m.exact, m.novel, m.quit, m.strictTo, m.limit = false, s.random.oneIn(2), false, unlimited, limit
-		m.tail = s.random.intn(len(list) + 1)
-		if s.fails(list, m) {
+		unset(list, func(x *player.Step) *bool { return &x.Quits })
+		m.Exact, m.Novel, m.Quit, m.StrictTo, m.Limit = false, s.Random.OneIn(2), false, player.Unlimited, limit
+		m.Tail = s.Random.Intn(len(list) + 1)
+		if s.Fails(list, m) {
 			s.consider(s.candidate())
 		}
 	}
@@ -243,12 +224,12 @@ func (s *search) force() {
 
 // hasRoom reports whether another round begins. The second half of the budget is for a search without a readable result.
 func (s *search) hasRoom() bool {
-	return !s.exhausted() && (s.spent < s.until/2 || s.best.cost > 100*stepCost && s.spent < s.until/10*9)
+	return !s.exhausted() && (s.Spent < s.until/2 || s.best.cost > 100*player.StepCost && s.Spent < s.until/10*9)
 }
 
 // reprice runs the current schedule under rules that have changed, and reports whether it still fails.
 func (s *search) reprice() bool {
-	fails := s.fails(s.current.steps, manner{exact: true, limit: unlimited})
+	fails := s.Fails(s.current.steps, player.Manner{Exact: true, Limit: player.Unlimited})
 	if fails {
 		s.current = s.candidate()
 	}
@@ -257,10 +238,10 @@ func (s *search) reprice() bool {
 
 // learnHarm follows a descent that has kept some debts. Later ones pay more for overtaking the same timers.
 func (s *search) learnHarm() {
-	s.fails(s.current.steps, manner{exact: true, limit: unlimited})
-	slices.Sort(s.overtaken)
-	for _, typ := range slices.Compact(s.overtaken) {
-		s.harm[typ] += 5
+	s.Fails(s.current.steps, player.Manner{Exact: true, Limit: player.Unlimited})
+	slices.Sort(s.Overtaken)
+	for _, typ := range slices.Compact(s.Overtaken) {
+		s.Harm[typ] += 5
 	}
 }
 
@@ -280,7 +261,7 @@ func (s *search) patience() int {
 // within gives a stage a share of the remaining budget.
 func (s *search) within(percent uint64, stage func()) {
 	until := s.until
-	s.until = s.spent + (until-min(until, s.spent))/100*percent
+	s.until = s.Spent + (until-min(until, s.Spent))/100*percent
 	stage()
 	s.until = until
 }

@@ -7,11 +7,12 @@ import (
 
 	"distsim/checker"
 	"distsim/faults"
-	"distsim/internal/evidence"
 	"distsim/internal/explain/account"
 	"distsim/internal/run"
 	"distsim/internal/run/extent"
+	"distsim/internal/run/player"
 	"distsim/internal/shrink"
+	"distsim/internal/shrink/minimize"
 )
 
 // Minimize looks for the simplest plan that violates a property as a finished run did. It first looks for a plain
@@ -295,9 +296,9 @@ func (m *minimizer) schedule(from *failure, budget uint64) *failure {
 	if from == nil {
 		return nil
 	}
-	ask := &evidence.Minimize{
-		Property: m.property, Budget: budget, Salt: uint64(m.runs), Stop: m.o.Stop, FaultPrice: m.price,
-		AllOrNone: m.rule == zeroQuotas, NoQuotas: m.rule == noQuotas, Least: map[string]time.Duration{},
+	ask := &run.Minimize{
+		Search: minimize.Search, Property: m.property, Budget: budget, Salt: uint64(m.runs), Stop: m.o.Stop, FaultPrice: m.price,
+		Restrictions: player.Restrictions{AllOrNone: m.rule == zeroQuotas, NoQuotas: m.rule == noQuotas, Least: map[string]time.Duration{}},
 	}
 	for kind, least := range m.bounds.Least {
 		ask.Least[string(kind)] = least
@@ -314,8 +315,8 @@ func (m *minimizer) schedule(from *failure, budget uint64) *failure {
 
 // consider runs a plan, or with ask the one that it is minimized to. It returns nil unless that has the failure.
 // If its quotas are to blame, the rule for them becomes stricter.
-func (m *minimizer) consider(plan faults.Plan, ask *evidence.Minimize) *failure {
-	r, err := m.Run(plan, run.Options{Records: true, Shortcuts: evidence.Shortcuts{Minimize: ask}})
+func (m *minimizer) consider(plan faults.Plan, ask *run.Minimize) *failure {
+	r, err := m.Run(plan, run.Options{Records: true, Shortcuts: run.Shortcuts{Minimize: ask}})
 	if err != nil {
 		return nil
 	}

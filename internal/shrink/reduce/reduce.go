@@ -6,7 +6,6 @@ import (
 	"distsim/checker"
 	"distsim/faults"
 	"distsim/internal/describe/values"
-	"distsim/internal/evidence"
 	"distsim/internal/run"
 	"distsim/internal/semantics"
 	"distsim/internal/shrink"
@@ -55,7 +54,7 @@ const hangShare = 4
 
 // BriefFor is the subject for a search around a failure: with run.Options.Brief set, unless the failure needs the extra time.
 func (s Subject) BriefFor(failing *run.Result) Subject {
-	shortcuts := evidence.Shortcuts{FirstViolation: len(failing.Findings) == 1}
+	shortcuts := run.Shortcuts{FirstViolation: len(failing.Findings) == 1}
 	for _, f := range failing.Findings {
 		shortcuts.Hang = max(shortcuts.Hang, f.Evidence.Limit/hangShare)
 	}

@@ -19,7 +19,6 @@ import (
 	"distsim/internal/dev/semanticstest"
 	"distsim/internal/dev/sweep"
 	"distsim/internal/dev/testlevel"
-	"distsim/internal/evidence"
 	"distsim/internal/explain/causes"
 	"distsim/internal/guests/checkpoints"
 	"distsim/internal/hunt"
@@ -151,7 +150,7 @@ func TestSweepTheCacheOfBootsChangesNoRun(t *testing.T) {
 					{Name: startup.BootSeedParam, Value: "1"}, {Name: startup.WarmUpParam, Value: "20ms"},
 				}
 				cached := mustRun(t, test, plan) // the run that measures has recorded its boot
-				plain, err := test.Run(saved(t, cause.Recorded(cached)), run.Options{Shortcuts: evidence.Shortcuts{Uncached: true}})
+				plain, err := test.Run(saved(t, cause.Recorded(cached)), run.Options{Shortcuts: run.Shortcuts{Uncached: true}})
 				if err != nil {
 					t.Fatal(err)
 				}

@@ -9,11 +9,12 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/internal/evidence"
 	"distsim/internal/plan/planfile"
 	"distsim/internal/run"
 	"distsim/internal/run/extent"
+	"distsim/internal/run/player"
 	"distsim/internal/semantics"
+	"distsim/internal/shrink/minimize"
 	"distsim/sim"
 )
 
@@ -72,9 +73,12 @@ var examples = []example{
 	{"a stall", noRetry, faults.ProgressProperty, kinds("pause loss partition"), nil, 4, "lost: true"},
 }
 
-func mustRun(t *testing.T, s *run.System, plan faults.Plan, ask *evidence.Minimize) *run.Result {
+func mustRun(t *testing.T, s *run.System, plan faults.Plan, ask *run.Minimize) *run.Result {
 	t.Helper()
-	r, err := s.Run(plan, run.Options{Records: true, Shortcuts: evidence.Shortcuts{Minimize: ask}})
+	if ask != nil {
+		ask.Search = minimize.Search
+	}
+	r, err := s.Run(plan, run.Options{Records: true, Shortcuts: run.Shortcuts{Minimize: ask}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -102,7 +106,7 @@ func TestMinimizedPlans(t *testing.T) {
 	for _, x := range examples {
 		t.Run(x.name, func(t *testing.T) {
 			buggy := x.system(x.bug)
-			small := mustRun(t, buggy, longFailure(t, buggy), &evidence.Minimize{Property: x.property, Budget: 500_000})
+			small := mustRun(t, buggy, longFailure(t, buggy), &run.Minimize{Property: x.property, Budget: 500_000})
 			text, err := planfile.Encode(small.Plan)
 			if err != nil {
 				t.Fatal(err)
@@ -129,7 +133,7 @@ func TestResultDependsOnlyOnTheFailureAndTheBudget(t *testing.T) {
 	s := examples[0].system(noSync)
 	plan := longFailure(t, s)
 	minimized := func(budget uint64) *run.Result {
-		return mustRun(t, s, plan, &evidence.Minimize{Property: "kept", Budget: budget})
+		return mustRun(t, s, plan, &run.Minimize{Property: "kept", Budget: budget})
 	}
 	a, hurried, b := minimized(200_000), minimized(1), minimized(200_000)
 	if !reflect.DeepEqual(a.Plan, b.Plan) || a.Minimized != b.Minimized || !a.Minimized.Converged {
@@ -143,9 +147,9 @@ func TestResultDependsOnlyOnTheFailureAndTheBudget(t *testing.T) {
 func TestSearchKeepsToWhatItIsAsked(t *testing.T) {
 	s := examples[0].system(noSync)
 	plan := longFailure(t, s)
-	severalAdditions := func(f any) bool { return !strings.HasSuffix(f.(*run.Finding).Detail, " 1 additions") }
-	r := mustRun(t, s, plan, &evidence.Minimize{Property: "kept", Budget: 200_000, Keeps: severalAdditions,
-		Least: map[string]time.Duration{"crash": 100 * ms, "pause": 100 * ms}, AllOrNone: true})
+	severalAdditions := func(f *run.Finding) bool { return !strings.HasSuffix(f.Detail, " 1 additions") }
+	r := mustRun(t, s, plan, &run.Minimize{Property: "kept", Budget: 200_000, Keeps: severalAdditions,
+		Restrictions: player.Restrictions{Least: map[string]time.Duration{"crash": 100 * ms, "pause": 100 * ms}, AllOrNone: true}})
 	if stepsOf(r) > 15 || !severalAdditions(&r.Findings[0]) {
 		t.Errorf("got %v after %d steps, want several additions in few steps", &r.Findings[0], stepsOf(r))
 	}

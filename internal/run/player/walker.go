@@ -1,8 +1,7 @@
-package minimize
+package player
 
 import (
 	"distsim/faults"
-	"distsim/internal/evidence"
 	"distsim/internal/plan/schedule"
 	"distsim/internal/semantics"
 	"distsim/sim"
@@ -10,21 +9,21 @@ import (
 
 // A Walker runs the random schedules of a seed. They meet all obligations, so each compiles to a plan.
 type Walker struct {
-	judge
+	Judge
 	walk  walk
-	seeds random
-	seed  random // of the latest schedule
+	seeds Random
+	seed  Random // of the latest schedule
 }
 
 // NewWalker returns one for a plan that leaves its faults to its seed.
 func NewWalker(system System, plan faults.Plan, style schedule.Schedules) *Walker {
 	// Clients finish their work after a schedule, since a test may rely on that.
-	w := &Walker{judge: judge{system: system, ask: &evidence.Minimize{NoQuotas: true}, base: plan}}
-	w.base.Faults, w.base.Calm, w.base.Semantics = []faults.Entry{}, true, plan.Rules().Version()
-	w.seeds = random(sim.Draw(plan.Seed, sim.Identity{Subject: sim.OfPlanner, Name: "schedules", K: 1}))
-	w.how = How{Chooser: func(sim.Chooser) sim.Chooser { return &w.player }, Begin: w.learnLimits, Direct: w.direct}
+	w := &Walker{Judge: Judge{system: system, restrictions: Restrictions{NoQuotas: true}, Base: plan}}
+	w.Base.Faults, w.Base.Calm, w.Base.Semantics = []faults.Entry{}, true, plan.Rules().Version()
+	w.seeds = Random(sim.Draw(plan.Seed, sim.Identity{Subject: sim.OfPlanner, Name: "schedules", K: 1}))
+	w.How = How{Chooser: func(sim.Chooser) sim.Chooser { return &w.player }, Begin: w.learnLimits, Direct: w.direct}
 	w.walk = walk{player: &w.player, name: style}
-	w.losesRest = true
+	w.LosesRest = true
 	w.evenly = !plan.Rules().Has(semantics.PlausibleSchedules)
 	return w
 }
@@ -33,33 +32,33 @@ func (w *Walker) learnLimits(s Stage) {
 	if w.limits != nil {
 		return
 	}
-	w.limits, w.start = limitsOf(s, w.ask), s.World.Now()
+	w.limits, w.start = limitsOf(s, w.restrictions), s.World.Now()
 	w.walk.serverCount = s.World.ServerCount()
-	w.loses = w.loses && w.model.Rounds.Omission
+	w.loses = w.loses && w.Model.Rounds.Omission
 	w.lossPPM = 0 // omission is a fault
 	if w.evenly { // no time is skipped
 		w.message.dist = sim.Uniform(w.message.dist.Min(), w.message.dist.Max())
 		w.sync.dist = sim.Uniform(w.sync.dist.Min(), w.sync.dist.Max())
 	}
-	w.duplicates = w.duplicates && w.model.DuplicatePPM > 0
-	if essential := w.model.Rounds.Essential; essential != nil {
+	w.duplicates = w.duplicates && w.Model.DuplicatePPM > 0
+	if essential := w.Model.Rounds.Essential; essential != nil {
 		w.walk.essential = essential()
 	}
 }
 
 // Work is that of the runs so far, in records.
-func (w *Walker) Work() uint64 { return w.spent }
+func (w *Walker) Work() uint64 { return w.Spent }
 
 // Next runs another schedule, and reports whether it fails.
 func (w *Walker) Next() bool {
-	w.seed, w.compiler = random(w.seeds.below(1<<62)), nil
+	w.seed, w.compiler = Random(w.seeds.Below(1<<62)), nil
 	return w.again()
 }
 
 // Comeback is like Next, for a schedule in which a leader returns and gets the replies from its earlier term.
 // It must be the last. It does not run if no election could replace a leader, or if no message may be overtaken.
 func (w *Walker) Comeback() bool {
-	if w.limits == nil || !w.model.Rounds.Peers || w.walk.serverCount < 3 || w.fifo {
+	if w.limits == nil || !w.Model.Rounds.Peers || w.walk.serverCount < 3 || w.fifo {
 		return false
 	}
 	w.walk.isComeback = true
@@ -68,13 +67,13 @@ func (w *Walker) Comeback() bool {
 
 func (w *Walker) again() bool {
 	const mostSteps = 6000 // for nodes that keep each other busy
-	w.random = w.seed
-	return w.fails(nil, manner{walk: &w.walk, lucky: w.evenly, strictTo: unlimited, limit: mostSteps * stepCost})
+	w.Random = w.seed
+	return w.Fails(nil, Manner{walk: &w.walk, Lucky: w.evenly, StrictTo: Unlimited, Limit: mostSteps * StepCost})
 }
 
 // Compile runs the latest schedule again, and writes its plan. It does so even if the run ends the goroutine.
 func (w *Walker) Compile(plan *faults.Plan) (fails bool) {
-	w.compiler = &compiler{player: &w.player, plan: w.base.Clone(), drawn: map[sim.Identity]int64{}}
+	w.compiler = &compiler{player: &w.player, plan: w.Base.Clone(), drawn: map[sim.Identity]int64{}}
 	defer func() { *plan = w.compiler.plan }()
 	return w.again()
 }

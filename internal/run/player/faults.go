@@ -1,4 +1,4 @@
-package minimize
+package player
 
 import (
 	"slices"
@@ -12,7 +12,7 @@ import (
 
 // An injection is the fault of a step that has run.
 type injection struct {
-	*fault
+	*Fault
 	step    int32
 	since   sim.Time
 	heal    func() // nil once it has ended
@@ -20,59 +20,59 @@ type injection struct {
 }
 
 // makeRoom reports whether one more server may go down. It resumes a paused one if that helps.
-func (p *player) makeRoom(s *step) bool {
-	for i := 0; i < len(p.all) && p.stopped >= p.model.MaxDown && p.strict(); i++ {
-		if n := &p.all[i]; n.paused && n.allowed && n.id.IsServer() {
+func (p *player) makeRoom(s *Step) bool {
+	for i := 0; i < len(p.all) && p.stopped >= p.Model.MaxDown && p.strict(); i++ {
+		if n := &p.all[i]; n.paused && n.allowed && n.ID.IsServer() {
 			p.resume(n)
 			if !p.reach(s, 0) {
 				return false
 			}
 		}
 	}
-	return p.stopped < p.model.MaxDown || p.misses()
+	return p.stopped < p.Model.MaxDown || p.misses()
 }
 
 // awaitsRecovery reports whether the model forbids a node's crash until other servers have recovered.
 func (p *player) awaitsRecovery(n *node) bool {
-	return down.Check(p.world, p.model.MaxDown, down.Stop{Nodes: []sim.NodeID{n.id}}, nil) != nil
+	return down.Check(p.World, p.Model.MaxDown, down.Stop{Nodes: []sim.NodeID{n.ID}}, nil) != nil
 }
 
-func (p *player) runCrash(n *node, s *step) {
-	if !p.reach(s, 0) || !p.world.Up(n.id) {
+func (p *player) runCrash(n *node, s *Step) {
+	if !p.reach(s, 0) || !p.World.Up(n.ID) {
 		return
 	}
-	counts := n.id.IsServer() && !(n.paused && n.allowed)
-	if counts && !p.makeRoom(s) || !(n.crashes && slices.Contains(p.model.CrashModels, s.model)) && !p.misses() {
+	counts := n.ID.IsServer() && !(n.paused && n.allowed)
+	if counts && !p.makeRoom(s) || !(n.crashes && slices.Contains(p.Model.CrashModels, s.Model)) && !p.misses() {
 		return
 	}
 	if p.awaitsRecovery(n) {
 		return
 	}
 	p.endPause(n)
-	p.begin(n, s, none, crashCost).nth = 0
-	p.beginDowntime(n, faults.Entry{Fault: faults.Crash{Target: faults.On(n.id), Model: s.model}, At: p.now()})
-	p.world.Crash(n.id, s.model)
+	p.begin(n, s, None, CrashCost).Nth = 0
+	p.beginDowntime(n, faults.Entry{Fault: faults.Crash{Target: faults.On(n.ID), Model: s.Model}, At: p.now()})
+	p.World.Crash(n.ID, s.Model)
 	p.end(n)
 }
 
 // prepareCrash arranges the crash within a step that begins, if the list has one next.
-func (p *player) prepareCrash(n *node, s *step) {
+func (p *player) prepareCrash(n *node, s *Step) {
 	i := n.listed
-	for i != none && (p.used[i] || &p.list[i] == s) {
+	for i != None && (p.used[i] || &p.list[i] == s) {
 		i = p.next[i]
 	}
-	if i == none || p.list[i].kind != crash || p.list[i].nth == 0 || s.id == none || !n.crashes || p.awaitsRecovery(n) {
+	if i == None || p.list[i].Kind != Crash || p.list[i].Nth == 0 || s.ID == None || !n.crashes || p.awaitsRecovery(n) {
 		return
 	}
-	c, at, record := &p.list[i], i, p.world.Trace().Len+1
-	strike := sim.Strike{On: sim.Identity{Subject: sim.OfRecord, K: record}, Node: n.id, Effect: int(c.nth), Model: c.model}
+	c, at, record := &p.list[i], i, p.World.Trace().Len+1
+	strike := sim.Strike{On: sim.Identity{Subject: sim.OfRecord, K: record}, Node: n.ID, Effect: int(c.Nth), Model: c.Model}
 	strike.Begins = func(w *sim.World) {
 		p.used[at], p.midStep = true, true
-		p.begin(n, c, none, crashCost+holdCost)
-		f := faults.Crash{Target: faults.On(n.id), Model: c.model, BeforeEffect: int64(c.nth)}
+		p.begin(n, c, None, CrashCost+holdCost)
+		f := faults.Crash{Target: faults.On(n.ID), Model: c.Model, BeforeEffect: int64(c.Nth)}
 		p.beginDowntime(n, faults.Entry{Fault: f, After: runningStep(w)})
 	}
-	p.world.StrikeAt(strike, nil)
+	p.World.StrikeAt(strike, nil)
 }
 
 // runningStep is the event by which a plan names the step that is running.
@@ -94,29 +94,29 @@ func (p *player) endDowntime(n *node) {
 		return
 	}
 	n.crashed, n.crash.For = false, time.Duration(max(p.now()-n.since, p.downtime, 1))
-	p.debt += times(p.now()-n.since-1, p.most)
+	p.Debt += times(p.now()-n.since-1, p.Most)
 	p.entries = append(p.entries, n.crash)
 	p.stop(n, -1)
 }
 
-func (p *player) restart(n *node, s *step) {
-	p.world.Restart(n.id)
+func (p *player) restart(n *node, s *Step) {
+	p.World.Restart(n.ID)
 	p.collect()
-	i := slices.IndexFunc(p.fixed, func(e kernel.Event) bool { return e.Kind == kernel.Boot && e.To == uint32(n.id) })
+	i := slices.IndexFunc(p.fixed, func(e kernel.Event) bool { return e.Kind == kernel.Boot && e.To == uint32(n.ID) })
 	p.event = p.fixed[i]
 	p.fixed = slices.Delete(p.fixed, i, i+1)
 	p.boot(n, s, &p.event)
 }
 
-func (p *player) runInject(s *step) {
-	f := s.key.(*fault)
+func (p *player) runInject(s *Step) {
+	f := s.Key.(*Fault)
 	if !p.reach(s, 0) {
 		return
 	}
 	if f.stops && p.strict() {
 		p.makeRoom(s) // the model decides in the end, since the node may be down already
 	}
-	id := p.enter(s, none, faultCost).id
+	id := p.enter(s, None, FaultCost).ID
 	heal := p.stage.Faults.Internals().Inject(f.Fault)
 	if heal == nil {
 		return
@@ -124,13 +124,13 @@ func (p *player) runInject(s *step) {
 	if f.stops {
 		p.stopped++
 	}
-	p.injected = append(p.injected, injection{fault: f, step: id, since: p.now(), heal: heal})
+	p.injected = append(p.injected, injection{Fault: f, step: id, since: p.now(), heal: heal})
 	p.collect()
 	p.refreshAll()
 }
 
-func (p *player) runHeal(s *step) {
-	source := get(p.became, int(s.source))
+func (p *player) runHeal(s *Step) {
+	source := get(p.became, int(s.Source))
 	for i := range p.injected {
 		x := &p.injected[i]
 		if x.step == source && x.heal != nil && !x.forever && p.reach(s, x.since+p.leastOf(x)) && x.heal != nil {
@@ -141,7 +141,7 @@ func (p *player) runHeal(s *step) {
 
 func (p *player) leastOf(x *injection) sim.Time { return sim.Time(p.least[string(x.Kind())]) }
 
-func (p *player) heal(x *injection, s *step) {
+func (p *player) heal(x *injection, s *Step) {
 	p.noteMissable()
 	p.enter(s, x.step, holdCost)
 	p.endInjection(x)()
@@ -176,7 +176,7 @@ func (p *player) outlastFaults() {
 		}
 	}
 	if end > p.now() {
-		p.reach(&step{}, end)
+		p.reach(&Step{}, end)
 	}
 }
 
@@ -189,16 +189,16 @@ func (p *player) finish(release bool) {
 	for i := range p.all {
 		n := &p.all[i]
 		if !p.sleeps(n) {
-			p.noteWaits(n, none)
+			p.noteWaits(n, None)
 		}
 		if release && n.paused {
-			p.world.Resume(n.id)
+			p.World.Resume(n.ID)
 		}
 		if release && n.crashed {
-			p.world.Restart(n.id)
+			p.World.Restart(n.ID)
 		}
 		if release && p.mayQuit(n) {
-			p.world.AskMost(n.id, p.kernel.Operation(uint32(n.id)))
+			p.World.AskMost(n.ID, p.kernel.Operation(uint32(n.ID)))
 		}
 		p.endPause(n)
 		p.endDowntime(n)
@@ -239,5 +239,5 @@ func (p *player) appendSyncs(events []kernel.Event, n *node) []kernel.Event {
 
 // withinModel checks what the player does not keep track of: injected faults, and crashes within steps.
 func (p *player) withinModel() bool {
-	return len(p.injected) == 0 && !p.midStep || p.model.Check(p.entries) == nil
+	return len(p.injected) == 0 && !p.midStep || p.Model.Check(p.entries) == nil
 }

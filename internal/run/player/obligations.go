@@ -1,4 +1,4 @@
-package minimize
+package player
 
 import (
 	"time"
@@ -52,9 +52,9 @@ func (p *player) earliest(until sim.Time) obligation {
 			}
 		case n.overdue:
 		case n.paused:
-			offer(pauseDeadline, n.since+p.most-1, n, 0)
+			offer(pauseDeadline, n.since+p.Most-1, n, 0)
 		default:
-			offer(restartDeadline, n.since+p.most, n, 0)
+			offer(restartDeadline, n.since+p.Most, n, 0)
 		}
 		if len(n.own) > 0 && !n.defers {
 			offer(ownMessage, p.now(), n, 0)
@@ -67,7 +67,7 @@ func (p *player) earliest(until sim.Time) obligation {
 			offer(syncDeadline, n.syncStart()+p.sync.most, n, 0)
 		}
 	}
-	if p.hasDeadlines() {
+	if p.HasDeadlines() {
 		for p.oldest < len(p.messages) && !(p.messages[p.oldest].inFlight() && p.hasDeadline(&p.messages[p.oldest])) {
 			p.oldest++
 		}
@@ -77,7 +77,7 @@ func (p *player) earliest(until sim.Time) obligation {
 	}
 	for i := range p.injected {
 		if x := &p.injected[i]; x.heal != nil && !x.lasting && !x.overdue {
-			offer(faultDeadline, x.since+p.most, nil, i)
+			offer(faultDeadline, x.since+p.Most, nil, i)
 		}
 	}
 	return first
@@ -102,21 +102,21 @@ func (p *player) meetOne(until sim.Time) bool {
 	case syncDeadline:
 		n.syncs[0].overdue = p.misses()
 		if !n.syncs[0].overdue {
-			s := p.claim(n, syncEnd, 0, 0)
+			s := p.claim(n, SyncEnd, 0, 0)
 			p.resume(n)
-			p.begin(n, &s, none, syncCost)
+			p.begin(n, &s, None, syncCost)
 			p.endSync(n)
 			p.end(n)
 		}
 	case pauseDeadline:
-		if s := p.upcoming(n); s != nil && s.kind == timer && s.at == o.at || p.strictAt(n) || !p.misses() {
+		if s := p.upcoming(n); s != nil && s.Kind == Timer && s.At == o.at || p.strictAt(n) || !p.misses() {
 			p.resume(n)
 		} else {
 			n.overdue = true
 		}
 	case restartDeadline:
-		if s := p.upcoming(n); s != nil && s.kind == boot && s.at == o.at || !p.misses() {
-			s := p.claim(n, boot, 0, 0)
+		if s := p.upcoming(n); s != nil && s.Kind == Boot && s.At == o.at || !p.misses() {
+			s := p.claim(n, Boot, 0, 0)
 			p.restart(n, &s)
 		} else {
 			n.overdue = true
@@ -128,7 +128,7 @@ func (p *player) meetOne(until sim.Time) bool {
 		if x := &p.injected[o.index]; p.misses() {
 			x.overdue = true
 		} else {
-			p.heal(x, &step{kind: heal, id: none})
+			p.heal(x, &Step{Kind: Heal, ID: None})
 		}
 	}
 	return true
@@ -139,7 +139,7 @@ func (p *player) misses() bool {
 	if p.strict() {
 		return false
 	}
-	p.debt++
+	p.Debt++
 	return true
 }
 
@@ -171,11 +171,11 @@ func (p *player) deliverOwn(n *node) {
 		n.own = n.own[1:]
 		return
 	}
-	if s := p.upcoming(n); s != nil && s.ahead && !p.strict() && (s.from != n.id || s.typ != m.Type || s.at > p.now()+p.sync.usual) {
+	if s := p.upcoming(n); s != nil && s.Ahead && !p.strict() && (s.From != n.ID || s.Type != m.Type || s.At > p.now()+p.sync.usual) {
 		n.defers = true
 		return
 	}
-	s := p.claim(n, deliver, n.id, m.Type)
+	s := p.claim(n, Deliver, n.ID, m.Type)
 	p.resume(n)
 	p.deliver(n, &s, i, p.now())
 }
@@ -183,39 +183,39 @@ func (p *player) deliverOwn(n *node) {
 // fireOrPause deals with a timer that is due.
 func (p *player) fireOrPause(n *node) {
 	t := &n.timers[n.first]
-	if s := p.upcoming(n); s != nil && s.kind == timer && (!s.late || s.at == n.due && !p.hasty) && p.timerFor(n, s) == t {
+	if s := p.upcoming(n); s != nil && s.Kind == Timer && (!s.Late || s.At == n.due && !p.Hasty) && p.timerFor(n, s) == t {
 		p.fireFirst(n)
 		return
 	}
-	allowed := p.sleeps(n) || n.pauses && !n.awake && p.stopped < p.model.MaxDown && p.freed != p.now()
+	allowed := p.sleeps(n) || n.Pauses && !n.awake && p.stopped < p.Model.MaxDown && p.freed != p.now()
 	inTime := n.due > n.lastAt && n.due == p.now()
 	if p.strictAt(n) && !(allowed && inTime) {
 		p.fireFirst(n)
 		return
 	}
 	if allowed && !inTime {
-		p.debt++
+		p.Debt++
 	}
 	if !allowed || !inTime {
-		p.owed |= bit(t.Type, n.id)
+		p.Owed |= Bit(t.Type, n.ID)
 	}
 	n.paused, n.allowed, n.overdue, n.since = true, allowed, false, p.now()
 	n.period = n.due
-	if get(p.byRecord, int(t.Step)) != none {
-		n.period -= p.out[p.byRecord[t.Step]].at
+	if get(p.byRecord, int(t.Step)) != None {
+		n.period -= p.out[p.byRecord[t.Step]].At
 	}
 	if allowed {
 		p.stop(n, 1)
 	}
-	p.world.Pause(n.id)
+	p.World.Pause(n.ID)
 }
 
 // stop changes the count of servers that are down.
 func (p *player) stop(n *node, by int) {
-	if !n.id.IsServer() {
+	if !n.ID.IsServer() {
 		return
 	}
-	if by < 0 && p.stopped == p.model.MaxDown {
+	if by < 0 && p.stopped == p.Model.MaxDown {
 		p.freed = p.now()
 	}
 	p.stopped += by
@@ -224,9 +224,9 @@ func (p *player) stop(n *node, by int) {
 // resume ends the pause of a node, if it has one.
 func (p *player) resume(n *node) {
 	if n.paused {
-		p.cost += p.faultPrice
+		p.Cost += p.FaultPrice
 		p.endPause(n)
-		p.kernel.Resume(uint32(n.id))
+		p.kernel.Resume(uint32(n.ID))
 	}
 }
 
@@ -237,11 +237,11 @@ func (p *player) endPause(n *node) {
 	}
 	n.paused, n.lastAt = false, p.now()
 	if !n.allowed { // about as many steps are missing
-		p.debt += 1 + times(p.now()-n.since, n.period)
+		p.Debt += 1 + times(p.now()-n.since, n.period)
 		return
 	}
-	p.cost += pauseCost
-	p.debt += times(p.now()-n.since-1, p.most)
+	p.Cost += pauseCost
+	p.Debt += times(p.now()-n.since-1, p.Most)
 	p.stop(n, -1)
 	p.entries = append(p.entries, faults.Entry{Fault: n.pause, At: n.since, For: time.Duration(max(p.now()-n.since, p.leastPause, 1))})
 }

@@ -1,4 +1,4 @@
-package minimize
+package player
 
 import (
 	"slices"
@@ -26,13 +26,13 @@ const (
 func (w *walk) playComeback() {
 	const warmUp = 12 // messages, at least
 	w.beginEpoch()
-	w.take(messageWeight * (warmUp + w.random.intn(warmUp)))
+	w.take(messageWeight * (warmUp + w.Random.Intn(warmUp)))
 	if w.leader == nil {
 		return
 	}
 	c := comeback{walk: w, first: w.leader}
 	followers := c.followers()
-	c.rival = w.node(followers[0])
+	c.rival = w.Node(followers[0])
 	minority := (w.serverCount-1)/2 - 1 // of followers, beside the leader
 	late, ok := c.diverge(followers[1:], minority)
 	if !ok || !c.elect(c.rival, c.first) {
@@ -41,12 +41,12 @@ func (w *walk) playComeback() {
 	if minority > 0 {
 		c.serve(1, followers)
 	}
-	c.replicate(append(followers, c.first.id))
+	c.replicate(append(followers, c.first.ID))
 	if !c.elect(c.first, c.rival) {
 		return
 	}
 	c.exchange()
-	before := w.random.pick(0, manyRequests)
+	before := w.Random.pick(0, manyRequests)
 	c.serve(before, nil)
 	for _, i := range late {
 		w.arrive(i)
@@ -59,10 +59,10 @@ func (w *walk) playComeback() {
 
 // followers lists the servers other than the first leader, from a random one on.
 func (c *comeback) followers() (ids []sim.NodeID) {
-	start := c.random.intn(c.serverCount)
+	start := c.Random.Intn(c.serverCount)
 	for i := range c.serverCount {
 		if n := &c.all[(start+i)%c.serverCount]; n != c.first {
-			ids = append(ids, n.id)
+			ids = append(ids, n.ID)
 		}
 	}
 	return ids
@@ -91,11 +91,11 @@ func (c *comeback) diverge(followers []sim.NodeID, minority int) (late []int32, 
 		began = len(c.messages)
 		c.replicate(followers)
 	}
-	c.deaf = c.first.id
+	c.deaf = c.first.ID
 	c.beat()
 	c.deaf = 0
 	for i := began; i < len(c.messages); i++ {
-		if m := &c.messages[i]; m.To == uint32(c.first.id) && slices.Contains(followers, sim.NodeID(m.From)) {
+		if m := &c.messages[i]; m.To == uint32(c.first.ID) && slices.Contains(followers, sim.NodeID(m.From)) {
 			late = append(late, int32(i))
 		}
 	}
@@ -106,8 +106,8 @@ func (c *comeback) diverge(followers []sim.NodeID, minority int) (late []int32, 
 func (c *comeback) reachOnly(ids []sim.NodeID) {
 	c.away = c.away[:0]
 	for _, n := range c.servers() {
-		if n.id != c.hub.id && !slices.Contains(ids, n.id) {
-			c.away = append(c.away, n.id)
+		if n.ID != c.hub.ID && !slices.Contains(ids, n.ID) {
+			c.away = append(c.away, n.ID)
 		}
 	}
 }
@@ -116,13 +116,13 @@ func (c *comeback) reachOnly(ids []sim.NodeID) {
 // still in flight then.
 func (c *comeback) elect(candidate, absent *node) bool {
 	c.hub, c.answered = candidate, nil
-	isOverdue := func(n node) bool { return n.paused && n.id != absent.id }
+	isOverdue := func(n node) bool { return n.paused && n.ID != absent.ID }
 	for try := range mostTimeouts {
 		c.timeOutAt(candidate)
 		if try%2 == 0 && slices.ContainsFunc(c.servers(), isOverdue) { // that voter stands in this term itself when it resumes
 			c.reachOnly(nil)
 		} else {
-			c.away = append(c.away[:0], absent.id)
+			c.away = append(c.away[:0], absent.ID)
 		}
 		c.exchangeUntil(c.hasWon)
 		if c.hasWon() {
@@ -137,7 +137,7 @@ func (c *comeback) hasWon() bool {
 	if c.answered != c.hub {
 		return false
 	}
-	shown := c.world.PeekAt(c.hub.id, "role").Text
+	shown := c.World.PeekAt(c.hub.ID, "role").Text
 	return shown == "" || role.Of(shown) == role.Leader
 }
 
@@ -158,12 +158,12 @@ func (c *comeback) serve(requests int, reached []sim.NodeID) {
 func (c *comeback) requestOf(client *node) int32 {
 	const patience = 12
 	for range patience {
-		if i := c.hub.newest[place(client.id)]; i != 0 && c.open(i, true) {
+		if i := c.hub.newest[Place(client.ID)]; i != 0 && c.open(i, true) {
 			return i
 		}
 		var last int32
 		for _, n := range c.servers() {
-			last = max(last, client.newest[place(n.id)], n.newest[place(client.id)])
+			last = max(last, client.newest[Place(n.ID)], n.newest[Place(client.ID)])
 		}
 		if c.over() || !(last != 0 && c.offer(last) || c.wake(client)) {
 			break

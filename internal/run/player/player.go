@@ -1,4 +1,4 @@
-package minimize
+package player
 
 import (
 	"slices"
@@ -9,65 +9,65 @@ import (
 	"distsim/sim/history"
 )
 
-// A manner says how the player reads a candidate.
-type manner struct {
-	exact  bool // a delivery whose message is gone is skipped; otherwise the newest of its link and type will do
-	wild   bool // or any that its source has sent on the link
-	drive  bool // a missing request comes from any client, or its client runs until it sends one
-	novel  bool // messages that a step did not send before are delivered
-	hasty  bool // the times of steps are ignored
-	usual  bool // no message or sync is faster than usual
-	redraw bool // draws that are not listed are random, and not the seed's
-	lucky  bool // the run may have any streaks
-	lossy  bool // chance loses each message that is not listed, and not only those that it has lost before
-	quit   bool // clients quit once none of their messages is listed any more, and not where the list says so
-	tail   int  // healthy steps at the end
+// A Manner says how the player reads a candidate.
+type Manner struct {
+	Exact  bool // a delivery whose message is gone is skipped; otherwise the newest of its link and type will do
+	Wild   bool // or any that its source has sent on the link
+	Drive  bool // a missing request comes from any client, or its client runs until it sends one
+	Novel  bool // messages that a step did not send before are delivered
+	Hasty  bool // the times of steps are ignored
+	Usual  bool // no message or sync is faster than usual
+	Redraw bool // draws that are not listed are random, and not the seed's
+	Lucky  bool // the run may have any streaks
+	Lossy  bool // chance loses each message that is not listed, and not only those that it has lost before
+	Quit   bool // clients quit once none of their messages is listed any more, and not where the list says so
+	Tail   int  // healthy steps at the end
 
 	walk *walk // chooses further steps at random; may be nil
 
-	strictFrom, strictTo int    // the stretch of the list in which all obligations are met
-	strictTimers         uint64 // the bits of the timers that never stay overdue
+	StrictFrom, StrictTo int    // the stretch of the list in which all obligations are met
+	StrictTimers         uint64 // the bits of the timers that never stay overdue
 
-	limit int // of the cost, at which the run ends
+	Limit int // of the cost, at which the run ends
 }
 
 // A player runs schedules. It keeps its memory from one run to the next.
 type player struct {
 	*limits
-	manner
+	Manner
 	timing
-	random        random
+	Random        Random
 	luck          luck
 	evenly        bool      // its walks lack the rule PlausibleSchedules
-	skipsMessages bool      // a message that cannot be lost may be left out for a debt
-	losesRest     bool      // the messages that are in flight after the last step are lost, if they may be
-	faultPrice    int       // of each loss, long delay, and pause that ends
+	SkipsMessages bool      // a message that cannot be lost may be left out for a debt
+	LosesRest     bool      // the messages that are in flight after the last step are lost, if they may be
+	FaultPrice    int       // of each loss, long delay, and pause that ends
 	compiler      *compiler // nil: no plan is wanted
 
 	stage  Stage
-	world  *sim.World
+	World  *sim.World
 	kernel kernel.Director
 
-	list   []step
+	list   []Step
 	pos    int
 	used   []bool  // by position
 	next   []int32 // by position: that of the node's next step
 	became []int32 // by id in the list: the id in out
 
-	out        []step
-	facts      []stepFacts // by id in out
+	out        []Step
+	Facts      []StepFacts // by id in out
 	byRecord   []int32     // ids in out
-	cost, debt int
-	owed       uint64         // the bits of the timers that have caused debts
+	Cost, Debt int
+	Owed       uint64         // the bits of the timers that have caused debts
 	overtook   int32          // for the step that begins
-	overtaken  []uint64       // the types of the timers that steps have overtaken
-	harm       map[uint64]int // what each adds to that debt; it outlasts a run
-	boots      int            // the first ones, with which out begins
-	blamed     []history.Op   // by the violation
+	Overtaken  []uint64       // the types of the timers that steps have overtaken
+	Harm       map[uint64]int // what each adds to that debt; it outlasts a run
+	Boots      int            // the first ones, with which out begins
+	Blamed     []history.Op   // by the violation
 	firing     *kernel.Timer  // whose step begins
 
 	all      []node
-	byPlace  []*node
+	ByPlace  []*node
 	messages []message // the first is unused, so that 0 means none
 	unjudged int       // the first message that is not overdue yet
 	oldest   int       // no message before it has a deadline any more
@@ -81,16 +81,16 @@ type player struct {
 	entries  []faults.Entry // the faults that have ended
 
 	draws   []draw  // memory for those of out
-	origins origins // of those
+	origins Origins // of those
 	wanted  []draw  // of the running step
 	drawn   uint64  // a set of those that it has had
 }
 
-// stepFacts are what only the player needs to know about a step that has run.
-type stepFacts struct {
-	record     uint64
-	sentBefore uint64 // step.sent in the list
-	lostBefore uint64 // step.lost in the list
+// StepFacts are what is known about a step only in the run that has just ended.
+type StepFacts struct {
+	Record     uint64
+	sentBefore uint64 // Step.Sent in the list
+	lostBefore uint64 // Step.lost in the list
 	last       int32  // of its messages
 }
 
@@ -127,22 +127,22 @@ type pendingSync struct {
 	overdue bool
 }
 
-func (p *player) now() sim.Time { return p.world.Now() }
+func (p *player) now() sim.Time { return p.World.Now() }
 
-// node is nil for one that the world does not have.
-func (p *player) node(id sim.NodeID) *node {
-	if i := place(id); i < len(p.byPlace) {
-		return p.byPlace[i]
+// Node is nil for one that the world does not have.
+func (p *player) Node(id sim.NodeID) *node {
+	if i := Place(id); i < len(p.ByPlace) {
+		return p.ByPlace[i]
 	}
 	return nil
 }
 
-func (p *player) over() bool   { return p.cost > p.limit || p.kernel.Stopped() }
-func (p *player) strict() bool { return p.strictFrom <= p.pos && p.pos < p.strictTo }
+func (p *player) over() bool   { return p.Cost > p.Limit || p.kernel.Stopped() }
+func (p *player) strict() bool { return p.StrictFrom <= p.pos && p.pos < p.StrictTo }
 
 // strictAt reports whether the first timer of a node must fire if the model demands that.
 func (p *player) strictAt(n *node) bool {
-	return p.strict() || p.strictTimers != 0 && n.due != sim.Never && p.strictTimers&bit(n.timers[n.first].Type, n.id) != 0
+	return p.strict() || p.StrictTimers != 0 && n.due != sim.Never && p.StrictTimers&Bit(n.timers[n.first].Type, n.ID) != 0
 }
 
 // play runs the list.
@@ -153,51 +153,51 @@ func (p *player) play(s Stage) {
 	for len(p.fixed) > 0 && sim.Time(p.fixed[0].At) <= p.now() && !p.over() {
 		p.handleFixed()
 	}
-	p.boots = len(p.out)
+	p.Boots = len(p.out)
 	for fresh := 1; p.pos < len(p.list) && !p.over(); p.pos++ {
 		if !p.used[p.pos] {
 			p.run(&p.list[p.pos])
 			p.used[p.pos] = true
 		}
-		if p.novel {
+		if p.Novel {
 			fresh = p.deliverNovel(fresh)
 		}
 	}
 	if p.walk != nil {
 		p.walk.play()
 	}
-	p.runHealthy(p.tail)
+	p.runHealthy(p.Tail)
 	p.flushAll()
 }
 
 func (p *player) reset(s Stage) {
-	p.stage, p.world = s, s.World
+	p.stage, p.World = s, s.World
 	p.kernel = s.World.Internals().Direct(p.compiler == nil && s.Plan.Calm)
-	p.out, p.facts, p.byRecord, p.became, p.draws = p.out[:0], p.facts[:0], p.byRecord[:0], p.became[:0], p.draws[:0]
+	p.out, p.Facts, p.byRecord, p.became, p.draws = p.out[:0], p.Facts[:0], p.byRecord[:0], p.became[:0], p.draws[:0]
 	p.messages, p.fixed, p.injected = append(p.messages[:0], message{}), p.fixed[:0], p.injected[:0]
-	p.pos, p.cost, p.debt, p.stopped, p.oldest, p.unjudged = 0, 0, 0, 0, 1, 1
-	p.freed, p.entries, p.midStep = none, p.entries[:0], false
-	p.causes, p.deadlines, p.waits = p.causes[:0], p.deadlines[:0], p.waits[:0]
-	p.overtaken, p.overtook, p.owed = p.overtaken[:0], none, 0
+	p.pos, p.Cost, p.Debt, p.stopped, p.oldest, p.unjudged = 0, 0, 0, 0, 1, 1
+	p.freed, p.entries, p.midStep = None, p.entries[:0], false
+	p.Causes, p.Deadlines, p.Waits = p.Causes[:0], p.Deadlines[:0], p.Waits[:0]
+	p.Overtaken, p.overtook, p.Owed = p.Overtaken[:0], None, 0
 	p.luck.reset()
 	clear(p.origins)
 	if p.all == nil {
-		p.origins = origins{}
-		p.all = make([]node, len(p.nodes))
-		p.byPlace = make([]*node, 2*len(p.nodes)+2)
+		p.origins = Origins{}
+		p.all = make([]node, len(p.Nodes))
+		p.ByPlace = make([]*node, 2*len(p.Nodes)+2)
 	}
-	for i, limits := range p.nodes {
+	for i, limits := range p.Nodes {
 		n := &p.all[i]
-		*n = node{nodeLimits: limits, listed: none, lastHeard: none, latest: none, lastAt: p.now(),
-			timers: n.timers[:0], own: n.own[:0], syncs: n.syncs[:0], newest: zeros(n.newest, len(p.byPlace))}
-		p.byPlace[place(n.id)] = n
+		*n = node{nodeLimits: limits, listed: None, lastHeard: None, latest: None, lastAt: p.now(),
+			timers: n.timers[:0], own: n.own[:0], syncs: n.syncs[:0], newest: zeros(n.newest, len(p.ByPlace))}
+		p.ByPlace[Place(n.ID)] = n
 	}
 	p.used, p.next = zeros(p.used, len(p.list)), zeros(p.next, len(p.list))
 	for i := len(p.list) - 1; i >= 0; i-- {
-		if n := p.node(p.list[i].node); n != nil {
+		if n := p.Node(p.list[i].Node); n != nil {
 			p.next[i], n.listed = n.listed, int32(i)
 		}
-		if n := p.node(p.list[i].from); n != nil {
+		if n := p.Node(p.list[i].From); n != nil {
 			n.lastHeard = max(n.lastHeard, i)
 		}
 	}
@@ -209,7 +209,7 @@ func zeros[T any](memory []T, n int) []T { return append(memory[:0], make([]T, n
 // set enters an id into a table whose other entries are none.
 func set(table []int32, at int, id int32) []int32 {
 	for len(table) <= at {
-		table = append(table, none)
+		table = append(table, None)
 	}
 	table[at] = id
 	return table
@@ -217,75 +217,75 @@ func set(table []int32, at int, id int32) []int32 {
 
 func get(table []int32, at int) int32 {
 	if at < 0 || at >= len(table) {
-		return none
+		return None
 	}
 	return table[at]
 }
 
 // upcoming is the next step that the list has for a node, or nil.
-func (p *player) upcoming(n *node) *step {
-	for n.listed != none && p.used[n.listed] {
+func (p *player) upcoming(n *node) *Step {
+	for n.listed != None && p.used[n.listed] {
 		n.listed = p.next[n.listed]
 	}
-	if n.listed == none {
+	if n.listed == None {
 		return nil
 	}
 	return &p.list[n.listed]
 }
 
 // claim returns a step that must happen now. If the list has it soon, it is taken from there, with its draws.
-func (p *player) claim(n *node, k kind, from sim.NodeID, typ uint64) step {
+func (p *player) claim(n *node, k kind, from sim.NodeID, typ uint64) Step {
 	const lookahead = 3
 	p.upcoming(n)
-	for i, seen := n.listed, 0; i != none && seen < lookahead; i = p.next[i] {
+	for i, seen := n.listed, 0; i != None && seen < lookahead; i = p.next[i] {
 		s := &p.list[i]
 		if p.used[i] {
 			continue
 		}
-		if s.kind == k && s.from == from && s.typ == typ {
+		if s.Kind == k && s.From == from && s.Type == typ {
 			p.used[i] = true
 			return *s
 		}
 		seen++
 	}
-	return step{kind: k, node: n.id, from: from, typ: typ, id: none, hold: n.hold && len(n.syncs) > 0, awake: n.awake}
+	return Step{Kind: k, Node: n.ID, From: from, Type: typ, ID: None, Hold: n.hold && len(n.syncs) > 0, Awake: n.awake}
 }
 
 // enter appends a step to out. Its record must be the next.
-func (p *player) enter(s *step, source int32, cost int) *step {
-	id, record := int32(len(p.out)), p.world.Trace().Len+1
+func (p *player) enter(s *Step, source int32, cost int) *Step {
+	id, record := int32(len(p.out)), p.World.Trace().Len+1
 	p.byRecord = set(p.byRecord, int(record), id)
-	if s.id != none {
-		p.became = set(p.became, int(s.id), id)
+	if s.ID != None {
+		p.became = set(p.became, int(s.ID), id)
 	}
-	p.wanted, p.drawn = s.draws, 0
-	p.cost += cost
-	p.out, p.facts = append(p.out, *s), append(p.facts, stepFacts{record: record, sentBefore: s.sent, lostBefore: s.lost})
+	p.wanted, p.drawn = s.Draws, 0
+	p.Cost += cost
+	p.out, p.Facts = append(p.out, *s), append(p.Facts, StepFacts{Record: record, sentBefore: s.Sent, lostBefore: s.lost})
 	o := &p.out[id]
-	o.debt, o.overtook, p.overtook = int32(p.debt), p.overtook, none
-	o.id, o.source, o.at, o.draws, o.sent, o.lost = id, source, p.now(), nil, 0, 0
+	o.Debt, o.Overtook, p.overtook = int32(p.Debt), p.overtook, None
+	o.ID, o.Source, o.At, o.Draws, o.Sent, o.lost = id, source, p.now(), nil, 0, 0
 	return o
 }
 
 // begin is enter for a step of a node.
-func (p *player) begin(n *node, s *step, source int32, cost int) *step {
+func (p *player) begin(n *node, s *Step, source int32, cost int) *Step {
 	o := p.enter(s, source, cost)
-	o.node = n.id
+	o.Node = n.ID
 	p.noteStep(n, o)
 	p.noteLosses()
-	o.ahead = n.defers
-	if o.ahead {
-		p.debt++
+	o.Ahead = n.defers
+	if o.Ahead {
+		p.Debt++
 	}
-	if p.quit {
-		o.quits = p.pos > n.lastHeard
+	if p.Quit {
+		o.Quits = p.pos > n.lastHeard
 	}
-	o.quits = o.quits && p.mayQuit(n)
-	if o.quits {
-		p.world.AskMost(n.id, p.kernel.Operation(uint32(n.id)))
+	o.Quits = o.Quits && p.mayQuit(n)
+	if o.Quits {
+		p.World.AskMost(n.ID, p.kernel.Operation(uint32(n.ID)))
 	}
-	n.latest, n.lastAt, n.hold, n.awake, n.defers = o.id, p.now(), o.hold, o.awake, false
-	if o.kind != crash && o.kind != syncEnd {
+	n.latest, n.lastAt, n.hold, n.awake, n.defers = o.ID, p.now(), o.Hold, o.Awake, false
+	if o.Kind != Crash && o.Kind != SyncEnd {
 		p.prepareCrash(n, s)
 	}
 	return o
@@ -293,7 +293,7 @@ func (p *player) begin(n *node, s *step, source int32, cost int) *step {
 
 // mayQuit reports whether a client may end after its latest operation.
 func (p *player) mayQuit(n *node) bool {
-	return n.quotas && (!p.allOrNone || p.kernel.Operation(uint32(n.id)) == 0)
+	return n.quotas && (!p.allOrNone || p.kernel.Operation(uint32(n.ID)) == 0)
 }
 
 // end takes note of what a step has left behind.
@@ -301,9 +301,9 @@ func (p *player) end(n *node) {
 	p.collect()
 	p.refresh(n)
 	n.hold = n.hold && len(n.syncs) > 0
-	p.out[n.latest].hold = n.hold
+	p.out[n.latest].Hold = n.hold
 	if n.hold {
-		p.cost += holdCost
+		p.Cost += holdCost
 	}
 }
 
@@ -312,8 +312,8 @@ func (p *player) collect() {
 	p.taken = p.kernel.Take(p.taken[:0])
 	for i := range p.taken {
 		e := &p.taken[i]
-		switch n, source := p.node(sim.NodeID(e.To)), get(p.byRecord, int(e.Step)); {
-		case e.Kind == kernel.Message && source != none && n != nil:
+		switch n, source := p.Node(sim.NodeID(e.To)), get(p.byRecord, int(e.Step)); {
+		case e.Kind == kernel.Message && source != None && n != nil:
 			p.post(e, n, source)
 		case e.Kind == kernel.SyncEnd && len(p.out) > 0 && n != nil:
 			n.syncs = append(n.syncs, pendingSync{Event: *e, issued: p.now()})
@@ -329,14 +329,14 @@ func (p *player) collect() {
 
 // refresh reads a node's timers, and forgets what a crash has taken.
 func (p *player) refresh(n *node) {
-	n.timers, n.due = p.kernel.Timers(uint32(n.id), n.timers[:0]), sim.Never
+	n.timers, n.due = p.kernel.Timers(uint32(n.ID), n.timers[:0]), sim.Never
 	for i := range n.timers {
 		t := &n.timers[i]
 		if due := sim.Time(t.Due); due < n.due || due == n.due && t.Step < n.timers[n.first].Step {
 			n.due, n.first = due, i
 		}
 	}
-	if p.world.Up(n.id) {
+	if p.World.Up(n.ID) {
 		return
 	}
 	p.endPause(n)
@@ -350,8 +350,8 @@ func (p *player) refreshAll() {
 	}
 }
 
-// kept is a copy of the steps that have run.
-func (p *player) kept() []step {
+// Kept is a copy of the steps that have run.
+func (p *player) Kept() []Step {
 	p.draws = make([]draw, 0, len(p.draws)+8)
 	return slices.Clone(p.out)
 }

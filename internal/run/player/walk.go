@@ -1,4 +1,4 @@
-package minimize
+package player
 
 import (
 	"slices"
@@ -55,17 +55,17 @@ func (w *walk) play() {
 		w.playComeback()
 		return
 	}
-	w.style = w.random.walkStyle(w.name)
-	if !w.model.Rounds.Peers { // clients run the protocol, and an operation that times out takes the place of a deposed leader
-		w.style.thin, w.style.asleep = w.random.pick(30, 50, 65), w.random.pick(30, 60)
-		w.style.anyTimer = w.random.pick(40, 100)
+	w.style = w.Random.walkStyle(w.name)
+	if !w.Model.Rounds.Peers { // clients run the protocol, and an operation that times out takes the place of a deposed leader
+		w.style.thin, w.style.asleep = w.Random.pick(30, 50, 65), w.Random.pick(30, 60)
+		w.style.anyTimer = w.Random.pick(40, 100)
 	}
-	hasWork := !w.world.ClientsDone()
-	idle := func() bool { return hasWork && w.world.ClientsDone() }
-	for left := w.style.length * messageWeight; left > 0 && !w.over() && !idle() && !rounds.IsCostlyToCheck(w.world); {
+	hasWork := !w.World.ClientsDone()
+	idle := func() bool { return hasWork && w.World.ClientsDone() }
+	for left := w.style.length * messageWeight; left > 0 && !w.over() && !idle() && !rounds.IsCostlyToCheck(w.World); {
 		w.beginEpoch()
-		left -= w.take(messageWeight * (1 + w.random.intn(w.style.epoch)))
-		if w.random.chance(w.style.echo) {
+		left -= w.take(messageWeight * (1 + w.Random.Intn(w.style.epoch)))
+		if w.Random.chance(w.style.echo) {
 			left -= w.returnToAbsent()
 		}
 	}
@@ -90,43 +90,43 @@ func (w *walk) returnToAbsent() int {
 func (w *walk) servers() []node { return w.all[:w.serverCount] }
 func (w *walk) clients() []node { return w.all[w.serverCount:] }
 
-func (w *walk) anyOf(nodes []node) *node { return &nodes[w.random.intn(len(nodes))] }
+func (w *walk) anyOf(nodes []node) *node { return &nodes[w.Random.Intn(len(nodes))] }
 
 func (w *walk) isAway(id sim.NodeID) bool { return slices.Contains(w.away, id) }
 
 // victim is a server for a fault.
 func (w *walk) victim() *node {
-	if w.leader != nil && w.random.chance(w.style.ofLeader) {
+	if w.leader != nil && w.Random.chance(w.style.ofLeader) {
 		return w.leader
 	}
 	return w.anyOf(w.servers())
 }
 
 func (w *walk) beginEpoch() {
-	r, s, servers := &w.random, &w.style, w.servers()
+	r, s, servers := &w.Random, &w.style, w.servers()
 	if r.chance(s.reboots) {
 		w.reboot()
 	}
 	if n := w.stalled; n != nil && n.hold {
-		w.run(&step{kind: syncEnd, node: n.id, id: none})
+		w.run(&Step{Kind: SyncEnd, Node: n.ID, ID: None})
 	}
 	w.away, w.cut, w.stalled = w.away[:0], [2]sim.NodeID{}, nil
 	w.began, w.echoes = len(w.messages), false
 	if r.chance(s.absence) {
-		w.away = append(w.away, w.victim().id)
-		for range r.intn(max(1, (len(servers)-1)/2)) {
-			w.away = append(w.away, w.anyOf(servers).id)
+		w.away = append(w.away, w.victim().ID)
+		for range r.Intn(max(1, (len(servers)-1)/2)) {
+			w.away = append(w.away, w.anyOf(servers).ID)
 		}
 	}
 	for i := range w.clients() {
 		if r.chance(s.asleep) {
-			w.away = append(w.away, w.clients()[i].id)
+			w.away = append(w.away, w.clients()[i].ID)
 		}
 	}
 	if r.chance(s.link) {
-		a := r.intn(len(servers))
-		b := (a + 1 + r.intn(len(servers)-1)) % len(servers)
-		w.cut = [2]sim.NodeID{servers[a].id, servers[b].id}
+		a := r.Intn(len(servers))
+		b := (a + 1 + r.Intn(len(servers)-1)) % len(servers)
+		w.cut = [2]sim.NodeID{servers[a].ID, servers[b].ID}
 	}
 	if r.chance(s.stall) && w.sync.most > w.sync.healthy {
 		w.stalled = w.anyOf(servers)
@@ -139,13 +139,13 @@ func (w *walk) reboot() {
 	if n == nil {
 		n = w.victim()
 	}
-	models := w.model.CrashModels
-	model := models[w.random.intn(len(models))]
-	if w.random.oneIn(2) || model == sim.KeepSectors { // only the files of guests have sectors
+	models := w.Model.CrashModels
+	model := models[w.Random.Intn(len(models))]
+	if w.Random.OneIn(2) || model == sim.KeepSectors { // only the files of guests have sectors
 		model = models[0]
 	}
-	w.run(&step{kind: crash, node: n.id, model: model, id: none})
-	w.run(&step{kind: boot, node: n.id, id: none})
+	w.run(&Step{Kind: Crash, Node: n.ID, Model: model, ID: None})
+	w.run(&Step{Kind: Boot, Node: n.ID, ID: None})
 }
 
 // take takes the steps of an epoch, and returns their weight.
@@ -153,7 +153,7 @@ func (w *walk) take(length int) (taken int) {
 	for w.left = length; w.left > 0 && !w.over(); {
 		w.takeStep()
 		weight := 1
-		if s := &w.out[len(w.out)-1]; s.kind == deliver && w.isOfProtocol(s.from, s.node) {
+		if s := &w.out[len(w.out)-1]; s.Kind == Deliver && w.isOfProtocol(s.From, s.Node) {
 			weight = messageWeight
 		}
 		taken += weight
@@ -165,7 +165,7 @@ func (w *walk) take(length int) (taken int) {
 
 func (w *walk) takeStep() {
 	w.enqueue()
-	switch r := &w.random; {
+	switch r := &w.Random; {
 	case w.asked && w.repeatRequests():
 	case r.chance(w.style.release) && w.deliverParked():
 	case !r.chance(w.style.early) && w.deliverQueued():
@@ -179,7 +179,7 @@ const ticks = 40
 
 // timeOutAt fires the timers of one node until a message leaves it.
 func (w *walk) timeOutAt(n *node) {
-	isFromNode := func(m message) bool { return m.From == uint32(n.id) && m.To != m.From }
+	isFromNode := func(m message) bool { return m.From == uint32(n.ID) && m.To != m.From }
 	for i, before := 0, len(w.messages); i < ticks && !slices.ContainsFunc(w.messages[before:], isFromNode) && !w.over(); i++ {
 		if !w.wake(n) {
 			return
@@ -190,7 +190,7 @@ func (w *walk) timeOutAt(n *node) {
 // timeOut fires timers until a message leaves.
 func (w *walk) timeOut() {
 	chosen := w.anyOf(w.all)
-	keeps := w.random.chance(w.style.anyTimer) && !w.isAway(chosen.id)
+	keeps := w.Random.chance(w.style.anyTimer) && !w.isAway(chosen.ID)
 	for i, before := 0, len(w.messages); i < ticks && len(w.messages) == before && !w.over(); i++ {
 		if !keeps || chosen.due == sim.Never {
 			chosen, keeps = w.soonestPresent(), false
@@ -204,7 +204,7 @@ func (w *walk) timeOut() {
 // soonestPresent is the node within reach whose timer is due first.
 func (w *walk) soonestPresent() (first *node) {
 	for i := range w.all {
-		if n := &w.all[i]; (first == nil || n.due < first.due) && !w.isAway(n.id) {
+		if n := &w.all[i]; (first == nil || n.due < first.due) && !w.isAway(n.ID) {
 			first = n
 		}
 	}

@@ -1,4 +1,4 @@
-package minimize
+package player
 
 import (
 	"distsim/internal/kernel"
@@ -26,9 +26,9 @@ type message struct {
 func (m *message) inFlight() bool { return m.taken == 0 && !m.gone && m.From != m.To }
 
 func (p *player) post(e *kernel.Event, to *node, source int32) {
-	i, link := int32(len(p.messages)), &to.newest[place(sim.NodeID(e.From))]
-	m := message{Event: *e, sent: p.now(), source: source, previous: *link, sibling: p.facts[source].last}
-	m.after = p.node(sim.NodeID(e.From)).latest
+	i, link := int32(len(p.messages)), &to.newest[Place(sim.NodeID(e.From))]
+	m := message{Event: *e, sent: p.now(), source: source, previous: *link, sibling: p.Facts[source].last}
+	m.after = p.Node(sim.NodeID(e.From)).latest
 	for j := m.sibling; j != 0; j = p.messages[j].sibling {
 		if other := &p.messages[j]; other.To == e.To && other.Type == e.Type {
 			m.nth = other.nth + 1
@@ -36,8 +36,8 @@ func (p *player) post(e *kernel.Event, to *node, source int32) {
 		}
 	}
 	p.messages = append(p.messages, m)
-	*link, p.facts[source].last = i, i
-	p.out[source].sent |= bit(e.Type, to.id)
+	*link, p.Facts[source].last = i, i
+	p.out[source].Sent |= Bit(e.Type, to.ID)
 	if e.From == e.To {
 		to.own = append(to.own, i)
 	}
@@ -52,12 +52,12 @@ func (p *player) open(i int32, again bool) bool {
 // newest is the latest open message of a link and a type, or 0. On a FIFO link it is the earliest.
 func (p *player) newest(n *node, from sim.NodeID, typ uint64) (found int32) {
 	const depth = 12
-	for i, seen := n.newest[place(from)], 0; i != 0 && seen < depth; i, seen = p.messages[i].previous, seen+1 {
+	for i, seen := n.newest[Place(from)], 0; i != 0 && seen < depth; i, seen = p.messages[i].previous, seen+1 {
 		if p.messages[i].Type != typ || !p.open(i, false) {
 			continue
 		}
 		found = i
-		if !p.fifo || p.wild {
+		if !p.fifo || p.Wild {
 			break
 		}
 	}
@@ -65,15 +65,15 @@ func (p *player) newest(n *node, from sim.NodeID, typ uint64) (found int32) {
 }
 
 // match is the message for a delivery, or 0.
-func (p *player) match(n *node, s *step) (found int32) {
+func (p *player) match(n *node, s *Step) (found int32) {
 	var other int32
-	if source := get(p.became, int(s.source)); source != none {
-		for i := p.facts[source].last; i != 0; i = p.messages[i].sibling {
+	if source := get(p.became, int(s.Source)); source != None {
+		for i := p.Facts[source].last; i != 0; i = p.messages[i].sibling {
 			switch m := &p.messages[i]; {
-			case m.To != uint32(n.id) || !p.open(i, s.again):
-			case m.Type != s.typ:
+			case m.To != uint32(n.ID) || !p.open(i, s.Again):
+			case m.Type != s.Type:
 				other = i
-			case m.nth == s.nth:
+			case m.nth == s.Nth:
 				return i
 			default:
 				found = i
@@ -81,13 +81,13 @@ func (p *player) match(n *node, s *step) (found int32) {
 		}
 	}
 	switch {
-	case found != 0 || p.exact || p.node(s.from) == nil:
+	case found != 0 || p.Exact || p.Node(s.From) == nil:
 		return found
-	case p.wild && other != 0:
+	case p.Wild && other != 0:
 		return other
 	}
-	found = p.newest(n, s.from, s.typ)
-	if found == 0 && p.drive && s.from.IsClient() {
+	found = p.newest(n, s.From, s.Type)
+	if found == 0 && p.Drive && s.From.IsClient() {
 		return p.request(n, s)
 	}
 	return found
@@ -111,7 +111,7 @@ func (p *player) clearLink(n *node, i int32) bool {
 
 // noteMissable precedes the end of a fault. A message that the fault would stop now need never be delivered.
 func (p *player) noteMissable() {
-	for i := p.oldest; i < len(p.messages) && p.hasDeadlines(); i++ {
+	for i := p.oldest; i < len(p.messages) && p.HasDeadlines(); i++ {
 		if m := &p.messages[i]; m.inFlight() && p.hasDeadline(m) && m.missable == 0 && m.sent+p.message.least < p.now() && !p.kernel.Accepts(&m.Event) {
 			p.missAt(m, p.now()-1)
 		}
@@ -137,8 +137,8 @@ func (p *player) miss(i int32) bool {
 
 // loseByChance loses a message that was lost before, or with anew any. It reports whether it has.
 func (p *player) loseByChance(m *message, anew bool) bool {
-	like := bit(m.Type, sim.NodeID(m.To))
-	if !p.needsLuck(m) || !anew && p.facts[m.source].lostBefore&like == 0 {
+	like := Bit(m.Type, sim.NodeID(m.To))
+	if !p.needsLuck(m) || !anew && p.Facts[m.source].lostBefore&like == 0 {
 		return false
 	}
 	p.out[m.source].lost |= like
@@ -148,9 +148,9 @@ func (p *player) loseByChance(m *message, anew bool) bool {
 
 // loseRestByChance decides on the messages that are in flight after the schedule.
 func (p *player) loseRestByChance() {
-	for i := p.oldest; i < len(p.messages) && p.losesByChance(); i++ {
+	for i := p.oldest; i < len(p.messages) && p.LosesByChance(); i++ {
 		if m := &p.messages[i]; m.inFlight() && m.missable == 0 {
-			p.loseByChance(m, p.lossy && p.losesRest)
+			p.loseByChance(m, p.Lossy && p.LosesRest)
 		}
 	}
 }
@@ -158,18 +158,18 @@ func (p *player) loseRestByChance() {
 // deliverDue deals with a message that cannot take any longer.
 func (p *player) deliverDue(i int32) {
 	m := &p.messages[i]
-	n := p.node(sim.NodeID(m.To))
+	n := p.Node(sim.NodeID(m.To))
 	next := p.upcoming(n)
-	listed := next != nil && next.kind == deliver && next.typ == m.Type && get(p.became, int(next.source)) == m.source
-	unwanted := !listed || n.paused || next.at > p.now() && !p.hasty
-	if p.miss(i) || unwanted && (p.loseByChance(m, p.lossy) || p.skips()) {
+	listed := next != nil && next.Kind == Deliver && next.Type == m.Type && get(p.became, int(next.Source)) == m.source
+	unwanted := !listed || n.paused || next.At > p.now() && !p.Hasty
+	if p.miss(i) || unwanted && (p.loseByChance(m, p.Lossy) || p.skips()) {
 		return
 	}
 	for p.resume(n); n.due < p.now() && !p.over(); {
 		p.fireFirst(n)
 	}
 	if !p.over() && !p.miss(i) {
-		s := p.claim(n, deliver, sim.NodeID(m.From), m.Type)
+		s := p.claim(n, Deliver, sim.NodeID(m.From), m.Type)
 		p.deliver(n, &s, i, p.now())
 	}
 }
@@ -179,7 +179,7 @@ func (p *player) isLost(m *message) bool {
 	if p.needsLuck(m) {
 		return m.lost
 	}
-	return p.loses && (p.losesRest || sim.Time(m.At) < p.now())
+	return p.loses && (p.LosesRest || sim.Time(m.At) < p.now())
 }
 
 // arrival is when a message that is in flight after the schedule arrives, unless it is lost.
@@ -204,7 +204,7 @@ func (p *player) appendInFlight(events []kernel.Event) []kernel.Event {
 // noteDelay accounts for the time that a message or a sync has taken.
 func (p *player) noteDelay(from, to uint32, took sim.Time, s *span) {
 	if took > s.healthy {
-		p.cost += p.faultPrice
+		p.Cost += p.FaultPrice
 	}
 	if took > 2*s.usual {
 		p.kernel.Disturbed(from, to, int64(p.now()))
@@ -222,13 +222,13 @@ func (p *player) noteLosses() {
 
 // chargeLosses charges for the messages without which their receivers have gone on.
 func (p *player) chargeLosses() {
-	for i := 1; i < len(p.messages) && p.faultPrice > 0; i++ {
+	for i := 1; i < len(p.messages) && p.FaultPrice > 0; i++ {
 		m := &p.messages[i]
-		if latest := p.node(sim.NodeID(m.To)).latest; m.inFlight() && m.missable == 0 && latest != none && p.out[latest].at > m.sent+p.message.healthy {
-			p.cost += p.faultPrice
+		if latest := p.Node(sim.NodeID(m.To)).latest; m.inFlight() && m.missable == 0 && latest != None && p.out[latest].At > m.sent+p.message.healthy {
+			p.Cost += p.FaultPrice
 		}
 	}
 }
 
 // skips reports whether the run leaves out a message that must arrive, at the price of a debt.
-func (p *player) skips() bool { return p.skipsMessages && p.misses() }
+func (p *player) skips() bool { return p.SkipsMessages && p.misses() }

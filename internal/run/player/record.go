@@ -1,23 +1,26 @@
-package minimize
+package player
 
 import (
 	"distsim/faults"
-	"distsim/internal/evidence"
 	"distsim/sim"
 )
 
-// A recorder lists the steps of an ordinary run, from its fault phase on.
-type recorder struct {
-	ask    *evidence.Minimize
-	ofPlan sim.Chooser // may be nil
-	world  *sim.World  // nil before the fault phase
-	limits *limits
-	start  sim.Time
-	luck   luck // of its latencies
+// A Recording lists the steps of an ordinary run, from its fault phase on.
+type Recording struct {
+	Steps   []Step
+	Records []uint64 // by step
+	Phases  []int    // the number of steps before each later phase
+}
 
-	steps   []step
-	records []uint64 // by step
-	phases  []int    // the number of steps before each later phase
+// A recorder is the observer and the chooser that makes a Recording.
+type recorder struct {
+	Recording
+	restrictions Restrictions
+	ofPlan       sim.Chooser // may be nil
+	world        *sim.World  // nil before the fault phase
+	limits       *limits
+	start        sim.Time
+	luck         luck // of its latencies
 
 	origins map[uint64]origin  // by the record of a step or a send
 	sends   map[sendKey]int32  // counts like messages
@@ -34,17 +37,26 @@ type sendKey struct {
 	name int32
 }
 
-// record runs a plan, and lists its steps.
-func record(system System, plan *faults.Plan, ask *evidence.Minimize) (*recorder, Verdict) {
-	r := &recorder{ask: ask, origins: map[uint64]origin{}, sends: map[sendKey]int32{}, latest: map[sim.NodeID]int{}}
-	return r, system(plan, &How{Patience: 1, Observer: r, Begin: r.begin, Chooser: func(ofPlan sim.Chooser) sim.Chooser {
+// Record runs a plan. If that fails, the judge takes from it the limits of later schedules. Otherwise the recording is nil.
+func (j *Judge) Record(plan faults.Plan) (*Recording, Verdict) {
+	plan.Expect = nil
+	r := &recorder{restrictions: j.restrictions, origins: map[uint64]origin{}, sends: map[sendKey]int32{}, latest: map[sim.NodeID]int{}}
+	v := j.RunPlan(&plan, &How{Patience: 1, Observer: r, Begin: r.begin, Chooser: func(ofPlan sim.Chooser) sim.Chooser {
 		r.ofPlan = ofPlan
 		return r
 	}})
+	if !v.Fails || r.world == nil {
+		return nil, v
+	}
+	j.limits, j.start, j.Base = r.limits, r.start, plan
+	j.latencies = r.luck.allowance().streaks
+	j.Base.Faults, j.Base.Overrides, j.Base.Reseed, j.Base.MaxChaos = []faults.Entry{}, nil, nil, 0
+	j.How = How{Chooser: func(sim.Chooser) sim.Chooser { return &j.player }, Direct: j.direct, Patience: 1}
+	return &r.Recording, v
 }
 
 func (r *recorder) begin(s Stage) {
-	r.world, r.limits, r.start = s.World, limitsOf(s, r.ask), s.World.Now()
+	r.world, r.limits, r.start = s.World, limitsOf(s, r.restrictions), s.World.Now()
 	s.World.Internals().State().Injected = func(entry any) {
 		e := entry.(faults.Entry)
 		r.entry = &e
@@ -57,12 +69,12 @@ func (r *recorder) Record(seq uint64, c *sim.Core) {
 	}
 	from, known := r.origins[c.Cause]
 	if !known {
-		from.step = none
+		from.step = None
 	}
-	s := step{node: c.Node, source: from.step, at: c.At, typ: r.world.Internals().TypeHash(c.Type), ahead: true, hold: true}
+	s := Step{Node: c.Node, Source: from.step, At: c.At, Type: r.world.Internals().TypeHash(c.Type), Ahead: true, Hold: true}
 	switch c.Kind {
 	case sim.KindPhase:
-		r.phases = append(r.phases, len(r.steps))
+		r.Phases = append(r.Phases, len(r.Steps))
 		return
 	case sim.KindSend:
 		key := sendKey{c.Cause, c.Peer, c.Type}
@@ -71,50 +83,50 @@ func (r *recorder) Record(seq uint64, c *sim.Core) {
 		}
 		r.origins[seq] = origin{from.step, r.sends[key] - 1}
 		if c.Fate.Gone() && known {
-			r.steps[from.step].lost |= bit(s.typ, c.Peer)
+			r.Steps[from.step].lost |= Bit(s.Type, c.Peer)
 		}
 		return
 	case sim.KindMiss:
-		if (c.Fate == sim.Corrupted || c.Fate == sim.Cut) && from.step != none {
-			r.steps[from.step].lost |= bit(s.typ, c.Node)
+		if (c.Fate == sim.Corrupted || c.Fate == sim.Cut) && from.step != None {
+			r.Steps[from.step].lost |= Bit(s.Type, c.Node)
 		}
 		return
 	case sim.KindDeliver:
-		s.kind, s.from, s.nth, s.again = deliver, c.Peer, from.nth, true
+		s.Kind, s.From, s.Nth, s.Again = Deliver, c.Peer, from.nth, true
 	case sim.KindTimer:
-		s.kind, s.late = timer, true
+		s.Kind, s.Late = Timer, true
 	case sim.KindSynced:
-		s.kind, s.typ = syncEnd, 0
+		s.Kind, s.Type = SyncEnd, 0
 	case sim.KindBoot:
-		s.kind = boot
+		s.Kind = Boot
 	case sim.KindCrash:
 		if r.crash == nil { // another kind of fault, or the test, will do it again
 			return
 		}
-		s.kind, s.model, s.nth = crash, r.crash.Model, int32(r.crash.BeforeEffect)
+		s.Kind, s.Model, s.Nth = Crash, r.crash.Model, int32(r.crash.BeforeEffect)
 	case sim.KindFault:
 		if !r.injects(&s) {
 			return
 		}
 	case sim.KindHeal:
-		s.kind = heal
+		s.Kind = Heal
 		if !known {
 			return
 		}
 	default:
 		return
 	}
-	if s.kind != crash {
+	if s.Kind != Crash {
 		r.crash = nil
 	}
-	s.id = int32(len(r.steps))
-	r.origins[seq] = origin{step: s.id}
-	r.latest[s.node] = len(r.steps)
-	r.steps, r.records = append(r.steps, s), append(r.records, seq)
+	s.ID = int32(len(r.Steps))
+	r.origins[seq] = origin{step: s.ID}
+	r.latest[s.Node] = len(r.Steps)
+	r.Steps, r.Records = append(r.Steps, s), append(r.Records, seq)
 }
 
 // injects fills in the step of the fault that begins, and reports whether that needs one.
-func (r *recorder) injects(s *step) bool {
+func (r *recorder) injects(s *Step) bool {
 	e := r.entry
 	r.entry, r.crash = nil, nil
 	if e == nil { // the liveness check stops a server
@@ -128,7 +140,7 @@ func (r *recorder) injects(s *step) bool {
 	if r.limits.expresses(e.Fault) {
 		return false
 	}
-	s.kind, s.key = inject, r.limits.faultOf(*e)
+	s.Kind, s.Key = Inject, r.limits.faultOf(*e)
 	return true
 }
 
@@ -144,11 +156,11 @@ func (r *recorder) Choose(id sim.Identity, o sim.Outcomes, drawn int64) int64 {
 	if !ok || !isDraw(&id, &o) {
 		return v
 	}
-	d := draw{name: id.Name, purpose: id.Purpose, value: v}
+	d := draw{Name: id.Name, purpose: id.Purpose, value: v}
 	if v == drawn {
-		d.origin, d.seeded = originOf(id), true
+		d.origin, d.seeded = OriginOf(id), true
 	}
-	r.steps[i].draws = append(r.steps[i].draws, d)
+	r.Steps[i].Draws = append(r.Steps[i].Draws, d)
 	if key := (namedValue{id.Name, v}); spreadOf(&o) > 0 {
 		_, seen := r.limits.collided[key]
 		r.limits.collided[key] = seen
@@ -170,8 +182,8 @@ func (r *recorder) Passes(id sim.Identity) bool {
 }
 
 func (r *recorder) BeginStep(_ uint64, _ sim.Node, m sim.Message) bool {
-	if last := len(r.steps) - 1; last >= 0 && r.steps[last].kind == timer {
-		r.steps[last].key = m
+	if last := len(r.Steps) - 1; last >= 0 && r.Steps[last].Kind == Timer {
+		r.Steps[last].Key = m
 	}
 	return true
 }

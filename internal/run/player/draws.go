@@ -1,4 +1,4 @@
-package minimize
+package player
 
 import (
 	"time"
@@ -9,23 +9,23 @@ import (
 
 // A draw is a random decision within a step. No move picks its value: a move keeps it, drops it, or has it drawn again.
 type draw struct {
-	name     string
+	Name     string
 	value    int64
 	purpose  sim.Purpose
-	duration bool
+	Duration bool
 	origin   uint64 // of the draw that the plan's seed gives this value to, which may be another one by now; 0: there is none
 	seeded   bool   // it still is exactly that value
-	fresh    bool   // the next run draws it again
+	Fresh    bool   // the next run draws it again
 }
 
-// originOf names a draw in a word that is not 0.
-func originOf(id sim.Identity) uint64 { return sim.Draw(0, id) | 1 }
+// OriginOf names a draw in a word that is not 0.
+func OriginOf(id sim.Identity) uint64 { return sim.Draw(0, id) | 1 }
 
-// origins are those of the values that a run has used. Two nodes that get the same values of the seed would tie in every round.
-type origins map[uint64]bool
+// Origins are those of the values that a run has used. Two nodes that get the same values of the seed would tie in every round.
+type Origins map[uint64]bool
 
-// reuses enters an origin, and reports whether it was there before.
-func (all origins) reuses(origin uint64) bool {
+// Reuses enters an origin, and reports whether it was there before.
+func (all Origins) Reuses(origin uint64) bool {
 	known := origin != 0 && all[origin]
 	all[origin] = true
 	return known
@@ -53,25 +53,25 @@ func isDraw(id *sim.Identity, o *sim.Outcomes) bool {
 // Choose gives a step its own draws.
 func (p *player) Choose(id sim.Identity, o sim.Outcomes, drawn int64) int64 {
 	switch {
-	case p.world == nil || len(p.out) == 0:
+	case p.World == nil || len(p.out) == 0:
 		return drawn
 	case !isDraw(&id, &o):
 		return p.undecided(id, drawn)
 	}
 	s := &p.out[len(p.out)-1]
-	d := draw{name: id.Name, purpose: id.Purpose, value: drawn, duration: o.Kind == sim.Value}
+	d := draw{Name: id.Name, purpose: id.Purpose, value: drawn, Duration: o.Kind == sim.Value}
 	if p.walk != nil { // it selects no draws
 		d.value = p.sample(&o)
 	} else {
-		d.origin, d.seeded = originOf(id), true
-		p.decide(&d, &o, s.draws)
+		d.origin, d.seeded = OriginOf(id), true
+		p.decide(&d, &o, s.Draws)
 		p.luck.noteDraw(&id, &o, d.value)
 	}
 	if d.value != drawn {
 		p.compiler.overrideDraw(faults.Override{ID: id, Kind: o.Kind, Value: d.value}, d.origin)
 	}
 	p.draws = append(p.draws, d)
-	s.draws = p.draws[len(p.draws)-len(s.draws)-1:]
+	s.Draws = p.draws[len(p.draws)-len(s.Draws)-1:]
 	return d.value
 }
 
@@ -81,8 +81,8 @@ func (p *player) decide(d *draw, o *sim.Outcomes, before []draw) {
 	again := false
 	switch {
 	case w == nil:
-		again = p.redraw
-	case w.fresh:
+		again = p.Redraw
+	case w.Fresh:
 		again = true
 	case d.purpose != sim.ForValue && o.Kind == sim.Pick: // of what a crash keeps, the most there is
 		d.value, d.origin, d.seeded = min(w.value, o.N-1), 0, false
@@ -94,7 +94,7 @@ func (p *player) decide(d *draw, o *sim.Outcomes, before []draw) {
 	default:
 		d.value, d.origin, d.seeded = w.value, w.origin, w.seeded
 	}
-	if again || p.origins.reuses(d.origin) {
+	if again || p.origins.Reuses(d.origin) {
 		d.value, d.origin, d.seeded = p.sample(o), 0, false
 	}
 }
@@ -102,7 +102,7 @@ func (p *player) decide(d *draw, o *sim.Outcomes, before []draw) {
 // listed takes the running step's next draw of the same name, or returns nil.
 func (p *player) listed(d *draw) *draw {
 	for i := range p.wanted[:min(len(p.wanted), 64)] {
-		if w := &p.wanted[i]; p.drawn>>i&1 == 0 && w.name == d.name && w.purpose == d.purpose {
+		if w := &p.wanted[i]; p.drawn>>i&1 == 0 && w.Name == d.Name && w.purpose == d.purpose {
 			p.drawn |= 1 << i
 			return w
 		}
@@ -125,12 +125,12 @@ func gives(o *sim.Outcomes, v int64) bool {
 func (p *player) sample(o *sim.Outcomes) int64 {
 	switch {
 	case o.Kind == sim.Pick:
-		return p.random.below(o.N)
+		return p.Random.Below(o.N)
 	case p.evenly:
 		return p.sampleEvenly(o)
 	case o.Kind == sim.Value:
-		return int64(o.Dist.Sample(p.random.next()))
-	case p.random.below(million)+int64(o.PPM) >= million:
+		return int64(o.Dist.Sample(p.Random.next()))
+	case p.Random.Below(million)+int64(o.PPM) >= million:
 		return 1
 	}
 	return 0
@@ -142,7 +142,7 @@ func (p *player) sampleEvenly(o *sim.Outcomes) int64 {
 	if o.Kind == sim.Chance {
 		least, most = int64(min(o.PPM/million, 1)), int64(min(o.PPM, 1))
 	}
-	return least + p.random.below(most-least+1)
+	return least + p.Random.Below(most-least+1)
 }
 
 // keptOutcomes is how many outcomes a moved value still tells apart.
@@ -153,16 +153,16 @@ const keptOutcomes = 1024
 // digits of one value.
 func (p *player) moved(w *draw, o *sim.Outcomes, before []draw) int64 {
 	spread := spreadOf(o)
-	if p.collided[namedValue{w.name, w.value}] {
+	if p.collided[namedValue{w.Name, w.value}] {
 		return w.value
 	}
-	if spread == 0 && o.Kind == sim.Pick && isLowDigit(w.name, o.N, before) {
-		return (w.value + 1 + p.random.below(o.N-1)) % o.N
+	if spread == 0 && o.Kind == sim.Pick && isLowDigit(w.Name, o.N, before) {
+		return (w.value + 1 + p.Random.Below(o.N-1)) % o.N
 	}
 	if spread == 0 {
 		return w.value
 	}
-	by := 1 + p.random.below(spread)
+	by := 1 + p.Random.Below(spread)
 	for _, v := range [...]int64{w.value - by, w.value + by} {
 		if v >= 0 && gives(o, v) {
 			return v
@@ -183,7 +183,7 @@ func spreadOf(o *sim.Outcomes) int64 {
 func isLowDigit(name string, n int64, before []draw) bool {
 	outcomes := int64(1)
 	for i := 0; i < len(before) && outcomes <= keptOutcomes; i++ {
-		if before[i].name == name {
+		if before[i].Name == name {
 			outcomes *= n
 		}
 	}

@@ -1,4 +1,4 @@
-package minimize
+package player
 
 import "distsim/internal/plan/schedule"
 
@@ -31,9 +31,9 @@ type walkStyle struct {
 	anyTimer int // that a timer is that of any node, and not the next one
 }
 
-func (r *random) pick(values ...int) int { return values[r.intn(len(values))] }
+func (r *Random) pick(values ...int) int { return values[r.Intn(len(values))] }
 
-func (r *random) walkStyle(name schedule.Schedules) walkStyle {
+func (r *Random) walkStyle(name schedule.Schedules) walkStyle {
 	s := walkStyle{
 		asleep:    r.pick(0, 50, 60),
 		omit:      r.pick(0, 100, 100),

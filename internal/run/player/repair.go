@@ -1,4 +1,4 @@
-package minimize
+package player
 
 import "distsim/sim"
 
@@ -6,12 +6,12 @@ import "distsim/sim"
 
 // offer delivers a message if it is open.
 func (p *player) offer(i int32) bool {
-	n := p.node(sim.NodeID(p.messages[i].To))
+	n := p.Node(sim.NodeID(p.messages[i].To))
 	if !p.open(i, false) {
 		return false
 	}
 	p.flush(n)
-	p.runDelivery(n, &step{kind: deliver, node: n.id, id: none, awake: n.awake}, i)
+	p.runDelivery(n, &Step{Kind: Deliver, Node: n.ID, ID: None, Awake: n.awake}, i)
 	p.flush(n)
 	return true
 }
@@ -23,31 +23,31 @@ func (p *player) wake(n *node) bool {
 		return false
 	}
 	t := &n.timers[n.first]
-	p.runTimer(n, &step{kind: timer, node: n.id, typ: t.Type, key: t.Key, id: none, source: none, awake: n.awake})
+	p.runTimer(n, &Step{Kind: Timer, Node: n.ID, Type: t.Type, Key: t.Key, ID: None, Source: None, Awake: n.awake})
 	p.flush(n)
 	return true
 }
 
 // request finds a stand-in for a client's message: that of another client, or one that the client sends soon.
-func (p *player) request(n *node, s *step) int32 {
+func (p *player) request(n *node, s *Step) int32 {
 	for i := range p.all {
-		if c := &p.all[i]; c.id.IsClient() {
-			if found := p.newest(n, c.id, s.typ); found != 0 {
+		if c := &p.all[i]; c.ID.IsClient() {
+			if found := p.newest(n, c.ID, s.Type); found != 0 {
 				return found
 			}
 		}
 	}
 	const patience = 12
-	c, talks := p.node(s.from), p.random.oneIn(2)
+	c, talks := p.Node(s.From), p.Random.OneIn(2)
 	for i := 0; i < patience && !p.over(); i++ {
 		var last int32
 		for j := range p.all {
-			last = max(last, c.newest[place(p.all[j].id)], p.all[j].newest[place(c.id)])
+			last = max(last, c.newest[Place(p.all[j].ID)], p.all[j].newest[Place(c.ID)])
 		}
-		if last == 0 || !talks && p.messages[last].To != uint32(c.id) || !p.offer(last) {
+		if last == 0 || !talks && p.messages[last].To != uint32(c.ID) || !p.offer(last) {
 			p.wake(c)
 		}
-		if found := p.newest(n, s.from, s.typ); found != 0 {
+		if found := p.newest(n, s.From, s.Type); found != 0 {
 			return found
 		}
 	}
@@ -59,7 +59,7 @@ func (p *player) request(n *node, s *step) int32 {
 func (p *player) deliverNovel(i int) int {
 	for left := 6; i < len(p.messages); i++ {
 		m := &p.messages[i]
-		if left > 0 && p.facts[m.source].sentBefore&bit(m.Type, sim.NodeID(m.To)) == 0 && p.offer(int32(i)) {
+		if left > 0 && p.Facts[m.source].sentBefore&Bit(m.Type, sim.NodeID(m.To)) == 0 && p.offer(int32(i)) {
 			left--
 		}
 	}
@@ -72,7 +72,7 @@ func (p *player) runHealthy(steps int) {
 		return
 	}
 	p.flushAll()
-	for i := max(1, len(p.messages)-1-p.random.intn(8)); steps > 0 && !p.over(); steps-- {
+	for i := max(1, len(p.messages)-1-p.Random.Intn(8)); steps > 0 && !p.over(); steps-- {
 		for i < len(p.messages) && !p.offer(int32(i)) {
 			i++
 		}
@@ -97,30 +97,30 @@ func (p *player) soonest() *node {
 func (p *player) runAny() {
 	p.flushAll()
 	last := len(p.messages) - 1
-	for try := 1; try < 10 && last > 0 && !p.random.oneIn(8); try++ {
-		if p.offer(int32(last - p.random.intn(min(last, 4*try)))) {
+	for try := 1; try < 10 && last > 0 && !p.Random.OneIn(8); try++ {
+		if p.offer(int32(last - p.Random.Intn(min(last, 4*try)))) {
 			return
 		}
 	}
-	p.wake(&p.all[p.random.intn(len(p.all))])
+	p.wake(&p.all[p.Random.Intn(len(p.all))])
 }
 
 // follow is the node of a step. If another client has stood in for its own, the step follows that one.
-func (p *player) follow(s *step) sim.NodeID {
-	source := get(p.became, int(s.source))
-	if !p.drive || !s.node.IsClient() || source == none {
-		return s.node
+func (p *player) follow(s *Step) sim.NodeID {
+	source := get(p.became, int(s.Source))
+	if !p.Drive || !s.Node.IsClient() || source == None {
+		return s.Node
 	}
-	if s.kind == timer {
-		return p.out[source].node
+	if s.Kind == Timer {
+		return p.out[source].Node
 	}
-	p.flush(p.node(p.out[source].node))
-	other := s.node
-	for i := p.facts[source].last; i != 0; i = p.messages[i].sibling {
+	p.flush(p.Node(p.out[source].Node))
+	other := s.Node
+	for i := p.Facts[source].last; i != 0; i = p.messages[i].sibling {
 		switch to := sim.NodeID(p.messages[i].To); {
-		case to == s.node:
+		case to == s.Node:
 			return to
-		case to.IsClient() && p.messages[i].Type == s.typ:
+		case to.IsClient() && p.messages[i].Type == s.Type:
 			other = to
 		}
 	}

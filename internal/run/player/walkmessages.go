@@ -1,4 +1,4 @@
-package minimize
+package player
 
 import (
 	"slices"
@@ -8,7 +8,7 @@ import (
 
 // isOfProtocol reports whether a link is one between servers. If those never talk to each other, all links count.
 func (w *walk) isOfProtocol(from, to sim.NodeID) bool {
-	return !w.model.Rounds.Peers || from.IsServer() && to.IsServer()
+	return !w.Model.Rounds.Peers || from.IsServer() && to.IsServer()
 }
 
 // enqueue lets the nodes finish their steps, and looks at their new messages.
@@ -28,16 +28,16 @@ func (w *walk) enqueue() {
 }
 
 // noteBroadcast may end the epoch before a broadcast has reached all servers.
-func (w *walk) noteBroadcast(by *step) {
-	if by.node.IsServer() {
-		w.leader = w.node(by.node)
-		w.asked = by.from.IsServer() && w.random.chance(w.style.request) // it may just have won an election
-		if by.from.IsServer() && by.from != by.node {
+func (w *walk) noteBroadcast(by *Step) {
+	if by.Node.IsServer() {
+		w.leader = w.Node(by.Node)
+		w.asked = by.From.IsServer() && w.Random.chance(w.style.request) // it may just have won an election
+		if by.From.IsServer() && by.From != by.Node {
 			w.answered = w.leader
 		}
 	}
-	if w.random.chance(w.style.cue) {
-		w.left = min(w.left, messageWeight*w.random.intn(3))
+	if w.Random.chance(w.style.cue) {
+		w.left = min(w.left, messageWeight*w.Random.Intn(3))
 	}
 }
 
@@ -45,22 +45,22 @@ func (w *walk) noteBroadcast(by *step) {
 func (w *walk) deliverQueued() bool {
 	for len(w.queue) > 0 {
 		at := 0
-		if w.random.chance(w.style.shuffle) {
-			at = w.random.intn(len(w.queue))
+		if w.Random.chance(w.style.shuffle) {
+			at = w.Random.Intn(len(w.queue))
 		}
 		i := w.queue[at]
 		w.queue = slices.Delete(w.queue, at, at+1)
 		switch m := &w.messages[i]; {
 		case !m.inFlight():
 		case w.missesTurn(m):
-			if !w.loses || w.random.chance(w.style.park) {
+			if !w.loses || w.Random.chance(w.style.park) {
 				w.parked = append(w.parked, i)
 			}
 		case w.echoes && w.isAway(sim.NodeID(m.To)) && sim.NodeID(m.From).IsClient():
 			w.arriveWithEcho(i)
 			return true
 		case w.arriveWithStale(i):
-			if w.duplicates && w.random.chance(w.style.duplicate) {
+			if w.duplicates && w.Random.chance(w.style.duplicate) {
 				w.parked = append(w.parked, i)
 			}
 			return true
@@ -71,14 +71,14 @@ func (w *walk) deliverQueued() bool {
 
 func (w *walk) missesTurn(m *message) bool {
 	from, to := sim.NodeID(m.From), sim.NodeID(m.To)
-	switch r, s := &w.random, &w.style; {
+	switch r, s := &w.Random, &w.style; {
 	case !w.isOfProtocol(from, to):
 		return w.hub != nil
-	case w.hub != nil && from != w.hub.id && to != w.hub.id, to == w.deaf:
+	case w.hub != nil && from != w.hub.ID && to != w.hub.ID, to == w.deaf:
 		return true
 	case w.isAway(from), w.isAway(to), w.cut == [2]sim.NodeID{from, to}, w.cut == [2]sim.NodeID{to, from}:
 		return true
-	case w.essential != nil && r.chance(s.omit) && !slices.Contains(w.essential, w.world.Trace().Names[m.Name].Name):
+	case w.essential != nil && r.chance(s.omit) && !slices.Contains(w.essential, w.World.Trace().Names[m.Name].Name):
 		return true
 	default:
 		return m.broadcast && r.chance(s.thin) || r.chance(s.lose)
@@ -90,7 +90,7 @@ func (w *walk) deliverParked() bool {
 	if len(w.parked) == 0 {
 		return false
 	}
-	at := len(w.parked) - w.random.size(len(w.parked))
+	at := len(w.parked) - w.Random.Size(len(w.parked))
 	i := w.parked[at]
 	w.parked = slices.Delete(w.parked, at, at+1)
 	return w.arrive(i)
@@ -100,7 +100,7 @@ func (w *walk) deliverParked() bool {
 func (w *walk) repeatRequests() (arrived bool) {
 	w.asked = false
 	for c := range w.clients() {
-		if i := w.leader.newest[place(w.clients()[c].id)]; i != 0 && w.arrive(i) {
+		if i := w.leader.newest[Place(w.clients()[c].ID)]; i != 0 && w.arrive(i) {
 			arrived = true
 			w.flushAll()
 		}
@@ -121,7 +121,7 @@ func (w *walk) arriveWithEcho(request int32) {
 		}
 	}
 	slices.Reverse(echo)
-	for _, i := range slices.Insert(echo, w.random.pick(0, len(echo)), request) {
+	for _, i := range slices.Insert(echo, w.Random.pick(0, len(echo)), request) {
 		w.arrive(i)
 		w.flushAll()
 	}
@@ -129,7 +129,7 @@ func (w *walk) arriveWithEcho(request int32) {
 
 // arriveWithStale is arrive. It may deliver a kept message of the same type to the same node, just before or after.
 func (w *walk) arriveWithStale(i int32) bool {
-	if !w.random.chance(w.style.stale) {
+	if !w.Random.chance(w.style.stale) {
 		return w.arrive(i)
 	}
 	for at, j := range slices.Backward(w.parked) {
@@ -137,7 +137,7 @@ func (w *walk) arriveWithStale(i int32) bool {
 			continue
 		}
 		w.parked = slices.Delete(w.parked, at, at+1)
-		if w.random.oneIn(2) {
+		if w.Random.OneIn(2) {
 			i, j = j, i
 		}
 		arrived := w.arrive(i)
@@ -150,10 +150,10 @@ func (w *walk) arriveWithStale(i int32) bool {
 // arrive delivers a message, unless it is gone, nearly too old for the fault model, or of an age that no latency has.
 func (w *walk) arrive(i int32) bool {
 	m := &w.messages[i]
-	n, again := w.node(sim.NodeID(m.To)), m.taken > 0
+	n, again := w.Node(sim.NodeID(m.To)), m.taken > 0
 	if !w.open(i, again) || w.now()-m.sent > w.message.most-w.message.most/8 || w.message.isSkipped(w.now()+1-m.sent) {
 		return false
 	}
-	w.runDelivery(n, &step{kind: deliver, node: n.id, id: none, again: again, hold: n == w.stalled}, i)
+	w.runDelivery(n, &Step{Kind: Deliver, Node: n.ID, ID: None, Again: again, Hold: n == w.stalled}, i)
 	return true
 }

@@ -1,4 +1,4 @@
-package minimize
+package player
 
 import (
 	"cmp"
@@ -42,7 +42,7 @@ func (c *compiler) decide(id sim.Identity, purpose sim.Purpose, value int64) {
 	}
 }
 
-func (c *compiler) name(index int32) string { return c.player.world.Trace().Names[index].Name }
+func (c *compiler) name(index int32) string { return c.player.World.Trace().Names[index].Name }
 
 func (c *compiler) synced(s *pendingSync, took sim.Time) {
 	if c != nil {
@@ -71,8 +71,8 @@ func (c *compiler) finish(p *player) {
 	}
 	for i := range p.all {
 		if n := &p.all[i]; p.mayQuit(n) {
-			c.plan.Quotas = slices.DeleteFunc(c.plan.Quotas, func(q faults.Quota) bool { return q.Client == n.id.Ordinal() })
-			c.plan.Quotas = append(c.plan.Quotas, faults.Quota{Client: n.id.Ordinal(), Ops: p.kernel.Operation(uint32(n.id))})
+			c.plan.Quotas = slices.DeleteFunc(c.plan.Quotas, func(q faults.Quota) bool { return q.Client == n.ID.Ordinal() })
+			c.plan.Quotas = append(c.plan.Quotas, faults.Quota{Client: n.ID.Ordinal(), Ops: p.kernel.Operation(uint32(n.ID))})
 		}
 	}
 }

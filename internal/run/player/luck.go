@@ -1,4 +1,4 @@
-package minimize
+package player
 
 import (
 	"math/bits"
@@ -229,8 +229,8 @@ func (l *luck) noteOutage(key seriesKey, lost bool, sent sim.Time) {
 
 // noteFates accounts for the messages of a schedule that has ended.
 func (p *player) noteFates() {
-	outages := p.loses && !p.model.Rounds.Lasting
-	if !outages && !p.losesByChance() && p.duplicatePPM == 0 && !p.message.hasTail {
+	outages := p.loses && !p.Model.Rounds.Lasting
+	if !outages && !p.LosesByChance() && p.duplicatePPM == 0 && !p.message.hasTail {
 		return
 	}
 	for i := 1; i < len(p.messages); i++ {
@@ -239,7 +239,7 @@ func (p *player) noteFates() {
 			continue
 		}
 		key := func(purpose sim.Purpose) seriesKey {
-			return seriesKey{topic{p.world.Trace().Names[m.Name].Name, purpose}, sim.NodeID(m.From), sim.NodeID(m.To)}
+			return seriesKey{topic{p.World.Trace().Names[m.Name].Name, purpose}, sim.NodeID(m.From), sim.NodeID(m.To)}
 		}
 		lost := m.inFlight() && m.missable == 0 && p.isLost(m)
 		if p.needsLuck(m) {

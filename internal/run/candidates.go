@@ -8,23 +8,22 @@ import (
 
 	"distsim/checker"
 	"distsim/faults"
-	"distsim/internal/evidence"
-	"distsim/internal/shrink/minimize"
+	"distsim/internal/run/player"
 	"distsim/sim"
 )
 
 // minimize replaces the trial's plan with one of few steps, if it finds any. All candidates share one watchdog; after
 // one that hangs, the best plan so far counts.
-func (t *Trial) minimize(ask *evidence.Minimize) ending {
+func (t *Trial) minimize(ask *Minimize) ending {
 	c := &candidates{request: t.request, ask: ask, pulse: &pulse{}}
 	c.opt = Options{World: sim.New(sim.Config{}), Hang: t.opt.Hang, Budget: t.opt.Budget, FreezeCheck: t.opt.FreezeCheck && ask.Property == frozenProperty}
 	look, stop := looking(t.opt.Hang)
 	defer stop()
 	var best atomic.Pointer[faults.Plan]
-	var outcome evidence.Minimized
+	var outcome Minimized
 	plan := t.plan.Clone()
 	end := c.pulse.watch(look, func() error {
-		outcome = minimize.Search(c.run, plan, ask, func(p faults.Plan) { best.Store(&p) })
+		outcome = ask.Search(c.run, plan, ask, func(p faults.Plan) { best.Store(&p) })
 		return nil
 	})
 	if end.hung {
@@ -41,7 +40,7 @@ func (t *Trial) minimize(ask *evidence.Minimize) ending {
 // candidates runs the plans and schedules of a search. It makes no Result, which would cost more than a short run.
 type candidates struct {
 	request
-	ask     *evidence.Minimize
+	ask     *Minimize
 	pulse   *pulse
 	attempt attempt
 	kind    string // of the anomaly of the first run
@@ -52,8 +51,8 @@ type candidates struct {
 // stackWork is what the stack of a panic costs, in records.
 const stackWork = 1000
 
-// run implements minimize.System.
-func (c *candidates) run(plan *faults.Plan, how *minimize.How) (v minimize.Verdict) {
+// run implements player.System.
+func (c *candidates) run(plan *faults.Plan, how *player.How) (v player.Verdict) {
 	t, property := &c.attempt, c.ask.Property
 	*t = attempt{request: c.request, how: how}
 	t.plan, t.guard.pulse, t.guard.property = *plan, c.pulse, property
@@ -118,7 +117,7 @@ func (t *attempt) direct() bool {
 	if t.how == nil {
 		return true
 	}
-	stage := minimize.Stage{World: t.world, Faults: t.installed, Model: &t.model, Net: t.usual.net, Disk: t.usual.disk, Plan: &t.plan}
+	stage := player.Stage{World: t.world, Faults: t.installed, Model: &t.model, Net: t.usual.net, Disk: t.usual.disk, Plan: &t.plan}
 	if t.how.Begin != nil {
 		t.how.Begin(stage)
 	}
