@@ -8,6 +8,7 @@ import (
 	"distsim/checker"
 	"distsim/checker/spec"
 	"distsim/internal/advice"
+	"distsim/internal/explain/account"
 	"distsim/internal/plan/planfile"
 	"distsim/internal/run"
 	"distsim/internal/shrink/reduce"
@@ -73,7 +74,7 @@ func TestShrinkingKeepsAnOwnAnomaly(t *testing.T) {
 		if len(failed.Findings) == 0 || failed.Findings[0].Evidence.OwnAnomaly != "stale read" {
 			continue
 		}
-		small, err := reduce.Minimize(reduce.Subject{Run: test.Run}, failed, "fresh", reduce.Options{Budget: 100_000})
+		small, err := reduce.Minimize(reduce.Subject{Run: test.Run}, failed, "fresh", account.CountFaults, reduce.Options{Budget: 100_000})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -127,6 +127,14 @@ func Of(again func(faults.Plan, run.Options) (*run.Result, error), r *run.Result
 	return a
 }
 
+// CountFaults is Size.Faults of the account that [Of] returns, if there is one. The shrinker ranks its results by it.
+func CountFaults(again func(faults.Plan, run.Options) (*run.Result, error), r *run.Result, property string) (n int, ok bool) {
+	if a := Of(again, r, property); a != nil {
+		return a.Faults, true
+	}
+	return 0, false
+}
+
 func rowsOfSteps(rows []Row) (n int) {
 	for _, r := range rows {
 		n += min(r.Step, 1)

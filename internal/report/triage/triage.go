@@ -25,6 +25,7 @@ import (
 	"distsim/checker"
 	"distsim/faults"
 	"distsim/internal/check/witness"
+	"distsim/internal/explain/account"
 	"distsim/internal/explain/causes"
 	"distsim/internal/report/cause"
 	"distsim/internal/report/certify"
@@ -72,11 +73,7 @@ type Failure struct {
 // Run shrinks a failed run and passes the result to [Analyze]. It returns [reduce.ErrHangs] for a run
 // that hangs, and [shrink.ErrHolds] if the failure does not reproduce.
 func Run(s reduce.Subject, failed *run.Result, o Options) (*Failure, error) {
-	search := reduce.Reduce
-	if o.Minimize {
-		search = reduce.Minimize
-	}
-	found, err := search(searched(s), failed, o.Property, o.Search)
+	found, err := search(searched(s), failed, o)
 	if err != nil {
 		return nil, err
 	}
@@ -92,6 +89,13 @@ func Run(s reduce.Subject, failed *run.Result, o Options) (*Failure, error) {
 	}
 	f.Search = found
 	return f, nil
+}
+
+func search(s reduce.Subject, failed *run.Result, o Options) (shrink.Found, error) {
+	if o.Minimize {
+		return reduce.Minimize(s, failed, o.Property, account.CountFaults, o.Search)
+	}
+	return reduce.Reduce(s, failed, o.Property, o.Search)
 }
 
 // seedsOf says how seeds generate runs like a failed one, and names its own.

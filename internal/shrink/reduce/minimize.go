@@ -7,7 +7,6 @@ import (
 
 	"distsim/checker"
 	"distsim/faults"
-	"distsim/internal/explain/account"
 	"distsim/internal/run"
 	"distsim/internal/run/extent"
 	"distsim/internal/run/player"
@@ -23,7 +22,7 @@ import (
 // searches. The largest has twice Options.Budget, and all have about ten times that. It is the result unless it shows more faults.
 //
 // For a run with guests it is [Reduce].
-func Minimize(s Subject, failing *run.Result, property string, o Options) (shrink.Found, error) {
+func Minimize(s Subject, failing *run.Result, property string, count FaultCount, o Options) (shrink.Found, error) {
 	if e := failing.Plan.Expect; o.KeepShrunk && failing.Guests.Sockets() && e != nil && !e.Edited && e.Original != "" {
 		return asSaved(s, failing, property)
 	}
@@ -31,7 +30,7 @@ func Minimize(s Subject, failing *run.Result, property string, o Options) (shrin
 		return Reduce(s, failing, property, o)
 	}
 	o.Budget = cmp.Or(o.Budget, shrink.DefaultBudget(false))
-	m := &minimizer{judge: newJudge(s, failing, property), o: o, given: failing.Plan.Quotas}
+	m := &minimizer{judge: newJudge(s, failing, property), count: count, o: o, given: failing.Plan.Quotas}
 	first := m.consider(failing.Plan, nil)
 	if first == nil {
 		return shrink.Found{Plan: failing.Plan}, shrink.ErrHolds
@@ -63,6 +62,10 @@ func Minimize(s Subject, failing *run.Result, property string, o Options) (shrin
 	return f, nil
 }
 
+// A FaultCount says how many faults the report of a failure will list, or 0 and false if it cannot tell. It may repeat the run.
+// The caller of Minimize supplies it, because reports are a later stage.
+type FaultCount func(again func(faults.Plan, run.Options) (*run.Result, error), r *run.Result, property string) (n int, ok bool)
+
 // short is how many steps a counterexample may have for the search to look no further.
 const short = 50
 
@@ -86,6 +89,7 @@ func asSaved(s Subject, failing *run.Result, property string) (shrink.Found, err
 // A minimizer decides which failures have their schedules minimized, and keeps the shortest result.
 type minimizer struct {
 	*judge
+	count     FaultCount
 	o         Options
 	converged bool // some search has ended before its budget
 	starved   bool // the budget was too small for the search of a plain plan
@@ -186,8 +190,8 @@ func (m *minimizer) startAgain(first *failure) *failure {
 
 // shownFaults counts the faults that the report of a failure lists.
 func (m *minimizer) shownFaults(f *failure) int {
-	if a := account.Of(m.Run, f.run, m.property); a != nil {
-		return a.Faults
+	if n, ok := m.count(m.Run, f.run, m.property); ok {
+		return n
 	}
 	return f.Size().Faults
 }
@@ -240,9 +244,7 @@ const faultPrice = 4
 // a few steps with them, as by losing the requests of an operation that does not matter.
 func (m *minimizer) fewerFaults(budget uint64) {
 	total := func(f *failure) (faults, weight int) {
-		if a := account.Of(m.Run, f.run, m.property); a != nil {
-			faults = a.Faults
-		}
+		faults, _ = m.count(m.Run, f.run, m.property)
 		return faults, f.Steps + faultPrice*faults
 	}
 	best := m.best

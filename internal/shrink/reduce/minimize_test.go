@@ -7,6 +7,7 @@ import (
 
 	"distsim/checker"
 	"distsim/faults"
+	"distsim/internal/explain/account"
 	"distsim/internal/run"
 	"distsim/internal/shrink"
 	"distsim/sim"
@@ -19,7 +20,7 @@ func minimized(t *testing.T, s Subject, plan faults.Plan) (shrink.Found, *run.Re
 	if err != nil {
 		t.Fatal(err)
 	}
-	small, err := Minimize(s, failing, "kept", Options{Budget: 200_000})
+	small, err := Minimize(s, failing, "kept", account.CountFaults, Options{Budget: 200_000})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -121,7 +122,7 @@ func TestMinimizeReportsAnotherAnomalyOnlyIfAllowed(t *testing.T) {
 		t.Fatal(err)
 	}
 	for anyAnomaly, want := range map[bool]int{false: 5, true: 1} {
-		small, err := Minimize(Subject{Run: system.Run}, failing, "kept", Options{Budget: 100_000, AnyAnomaly: anyAnomaly})
+		small, err := Minimize(Subject{Run: system.Run}, failing, "kept", account.CountFaults, Options{Budget: 100_000, AnyAnomaly: anyAnomaly})
 		if err != nil || len(small.Plan.Faults) != want || small.Another != anyAnomaly {
 			t.Errorf("any anomaly: %t; got %v, another: %t, error: %v; want %d faults", anyAnomaly, small.Plan.Faults, small.Another, err, want)
 		}

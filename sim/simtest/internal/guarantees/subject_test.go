@@ -6,6 +6,7 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/advice"
+	"distsim/internal/explain/account"
 	"distsim/internal/plan/planfile"
 	"distsim/internal/run"
 	"distsim/internal/shrink/reduce"
@@ -62,7 +63,7 @@ func wantFixesToPass(t *testing.T, buggy, correct reduce.Subject, n int, budget 
 	}
 	for _, failed := range all {
 		for _, fewestSteps := range []bool{false, true} {
-			small, err := reduce.Minimize(buggy, failed, failed.Findings[0].Property, reduce.Options{Budget: budget, FewestSteps: fewestSteps})
+			small, err := reduce.Minimize(buggy, failed, failed.Findings[0].Property, account.CountFaults, reduce.Options{Budget: budget, FewestSteps: fewestSteps})
 			if err != nil {
 				t.Fatal(err)
 			}
