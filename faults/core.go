@@ -8,6 +8,7 @@ import (
 
 	"distsim/internal/evidence"
 	"distsim/internal/plan/down"
+	"distsim/internal/plan/settings"
 	"distsim/sim"
 )
 
@@ -207,7 +208,7 @@ func (in *Installed) leaveCore(partial bool, groups []Group) (core []sim.NodeID,
 			continue
 		}
 		ways := []Fault{Crash{Target: On(id)}, Isolate{Target: On(id), Clients: true}, Pause{Target: On(id)}}
-		if s.World.Internals().State().NoPowerLoss {
+		if settings.Of(s.World).NoPowerLoss {
 			ways[0] = ways[1]
 		}
 		if partial && len(core) > 1 {
@@ -221,7 +222,7 @@ func (in *Installed) leaveCore(partial bool, groups []Group) (core []sim.NodeID,
 
 // lastConnected leaves the first group of the latest partition out of some servers, if the plan asks for that and enough remain.
 func (in *Installed) lastConnected(servers []sim.NodeID, enough int) []sim.NodeID {
-	if !in.stage.World.Internals().State().LastPartition {
+	if !settings.Of(in.stage.World).LastPartition {
 		return servers
 	}
 	rest, latest := servers, sim.Time(0)

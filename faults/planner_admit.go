@@ -5,6 +5,7 @@ import (
 
 	"distsim/internal/plan/down"
 	"distsim/internal/plan/faultkind"
+	"distsim/internal/plan/settings"
 	"distsim/sim"
 	"distsim/sim/history"
 )
@@ -71,12 +72,12 @@ func (in *Installed) isWithdrawn(i int) bool {
 
 // noteTooManyDown tells the runner of the first listed fault that leaves the model because of a recovery.
 func (in *Installed) noteTooManyDown(i int) {
-	state, e := in.stage.World.Internals().State(), in.entries[i]
-	if _, stops := e.Fault.(stopper); !stops || state.MaxDown == 0 || state.TooManyDown != nil {
+	facts, e := settings.Of(in.stage.World), in.entries[i]
+	if _, stops := e.Fault.(stopper); !stops || facts.MaxDown == 0 || facts.TooManyDown != nil {
 		return
 	}
-	if err := in.checkDown(e.Fault, state.MaxDown); err != nil {
-		state.TooManyDown = entryError(i, e, err)
+	if err := in.checkDown(e.Fault, facts.MaxDown); err != nil {
+		facts.TooManyDown = entryError(i, e, err)
 	}
 }
 

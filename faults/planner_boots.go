@@ -4,13 +4,13 @@ import (
 	"slices"
 	"time"
 
-	"distsim/internal/kernel/startup"
 	"distsim/internal/plan/faultkind"
+	"distsim/internal/plan/settings"
 	"distsim/sim"
 )
 
 // Restarts cost far more than other faults, so the planners limit them. Guests whose boots have been measured share a
-// budget, which is a startup.Boots. Other nodes count for the bytes that they have to recover, and only in scenes.
+// budget, which is a settings.Boots. Other nodes count for the bytes that they have to recover, and only in scenes.
 
 // restarted lists the nodes that a fault restarts. A role stands for the most expensive nodes that may have it.
 func restarted(f Fault, w *sim.World) []sim.NodeID {
@@ -31,7 +31,7 @@ func restarted(f Fault, w *sim.World) []sim.NodeID {
 	})}
 }
 
-func budgetOf(w *sim.World) startup.Boots { return w.Internals().State().Boots }
+func budgetOf(w *sim.World) settings.Boots { return settings.Of(w).Boots }
 
 // bootCost is the part of the budget that a fault takes.
 func bootCost(f Fault, w *sim.World) (cost int) {
@@ -58,7 +58,7 @@ func withinBudget(plan []Entry, w *sim.World) []Entry {
 				total += cost
 			}
 		}
-		if total <= startup.WholeBudget || len(restarts) == 1 {
+		if total <= settings.WholeBudget || len(restarts) == 1 {
 			return plan
 		}
 		i := oneOf(&r, restarts...)
@@ -89,7 +89,7 @@ func (s *scenes) affords(f Fault) bool {
 func (s *scenes) affordsBoots(f Fault) bool {
 	budget, released := budgetOf(s.w), s.released()
 	spent, total := s.spentOnBoots()
-	if total+s.w.Internals().State().Supervised < released {
+	if total+s.facts.Supervised < released {
 		return true
 	}
 	share := released / (2 * len(budget))
@@ -99,7 +99,7 @@ func (s *scenes) affordsBoots(f Fault) bool {
 // released is how much of the budget may have been spent by now: a quarter at once, and the rest evenly over the time
 // in which the clients are busy.
 func (s *scenes) released() int {
-	const atOnce = startup.WholeBudget / 4
+	const atOnce = settings.WholeBudget / 4
 	busy := s.spending.chaos
 	if s.model.Busy > 0 {
 		busy = s.model.Busy - s.timeout() // without its margin
@@ -107,7 +107,7 @@ func (s *scenes) released() int {
 	busy = max(busy, time.Millisecond)
 	passed := min(time.Duration(s.w.Now()-s.spending.began), busy)
 	thousandths := int(passed / (busy / 1000))
-	return atOnce + (startup.WholeBudget-atOnce)/1000*thousandths
+	return atOnce + (settings.WholeBudget-atOnce)/1000*thousandths
 }
 
 // spentOnBoots sums up the restarts that have been injected, or still may be. A node that has never synced is not

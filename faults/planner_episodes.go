@@ -8,6 +8,7 @@ import (
 	"distsim/internal/plan/faultkind"
 	"distsim/internal/plan/recovery"
 	"distsim/internal/plan/schedule"
+	"distsim/internal/plan/settings"
 	"distsim/sim"
 )
 
@@ -41,7 +42,7 @@ func InstallEpisodes(c *recovery.Checks, w *sim.World, listed []Entry, m Model, 
 // A seed that has cost more work than its budget goes on with its last episode, or with none if it is far beyond.
 func (in internals) NextEpisode(c *recovery.Checks, work uint64, before func(restarted []sim.NodeID) bool) (e recovery.Episode, ok bool) {
 	x, w := in.episodes, in.stage.World
-	lead := sim.Time(w.Internals().State().Lead)
+	lead := sim.Time(settings.Of(w).Lead)
 	var next []Entry
 	if x.planner != nil {
 		next = x.planner.next(c.Budget, work)
@@ -169,7 +170,7 @@ func newPlanner(c *recovery.Checks, m Model, w *sim.World, silent recovery.Silen
 	p.affordable = cmp.Or(c.Baseline.Outage, c.Longest)
 	p.chooseAims(c.Baseline)
 	recipe := recipeOf(w, w.Seed())
-	w.Internals().State().RecipeName = recipe.Name
+	settings.Of(w).RecipeName = recipe.Name
 	p.todo = treatmentsOf(recipe, p.outages())
 	if limited := p.limitedCallers(); len(limited) > 0 && recipe.OutlastsRestarts {
 		d := limited[recipe.Limited.Of(len(limited))]

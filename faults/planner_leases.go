@@ -42,11 +42,11 @@ func (p *script) holder() sim.NodeID {
 }
 
 func (p *script) elects() bool {
-	return p.w.Internals().State().Test.Kind == schedule.Consensus || p.hasOnlyProbe()
+	return p.facts.Test.Kind == schedule.Consensus || p.hasOnlyProbe()
 }
 
 // hasOnlyProbe reports whether the servers elect a leader, and no client writes to them.
-func (p *script) hasOnlyProbe() bool { return p.w.Internals().State().Test.Elections }
+func (p *script) hasOnlyProbe() bool { return p.facts.Test.Elections }
 
 func (p *script) awaitHolder() {
 	p.away = nil

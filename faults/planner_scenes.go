@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"distsim/internal/plan/settings"
 	"distsim/sim"
 	"distsim/sim/history"
 )
@@ -33,7 +34,7 @@ func generate(m Model, w *sim.World, chaos time.Duration, x *Excerpt) (*Installe
 	}
 	st, ok := drawStyle(m, w, seed)
 	if len(m.Kinds) > 0 {
-		w.Internals().State().RecipeName = st.theme
+		settings.Of(w).RecipeName = st.theme
 	}
 	chaos = m.window(seed, chaos)
 	var timed []Entry
@@ -71,6 +72,7 @@ type scenes struct {
 	style
 	in    *Installed
 	w     *sim.World
+	facts *settings.Facts
 	model Model
 	steps *stepCounter
 
@@ -125,7 +127,7 @@ type openFault struct {
 func (o openFault) ages() bool { return o.until < forGood }
 
 func newScenes(in *Installed, m Model, st style, x *Excerpt) *scenes {
-	s := &scenes{style: st, excerpt: x, in: in, w: in.stage.World, model: m, healed: map[*pattern]sim.Time{}}
+	s := &scenes{style: st, excerpt: x, in: in, w: in.stage.World, facts: settings.Of(in.stage.World), model: m, healed: map[*pattern]sim.Time{}}
 	s.steps = newStepCounter(s.w, &s.style)
 	if !s.w.Internals().State().Holding {
 		s.start()
@@ -137,7 +139,7 @@ func newScenes(in *Installed, m Model, st style, x *Excerpt) *scenes {
 func (s *scenes) start() {
 	s.at = s.w.Now()
 	s.spending.began = s.at
-	if s.events > 0 && s.w.Internals().State().WarmUp > 0 { // the events so far have had no faults
+	if s.events > 0 && s.facts.WarmUp > 0 { // the events so far have had no faults
 		s.events += s.w.Events()
 	}
 	s.w.AddInvariant(sim.Observe(s.steps.observe))
@@ -282,7 +284,7 @@ func (s *scenes) begin(a action) {
 // sparesFirst reports whether it is too early for a fault: clients with few operations would have no success at all.
 func (s *scenes) sparesFirst() bool {
 	succeeded := func(op history.Op) bool { return op.Outcome == history.OK && !op.Setup }
-	return s.w.Internals().State().SparesFirst && !slices.ContainsFunc(s.w.PeekHistory(), succeeded)
+	return s.facts.SparesFirst && !slices.ContainsFunc(s.w.PeekHistory(), succeeded)
 }
 
 // exceedsMaxDown reports whether f would stop more servers than the model allows at once.

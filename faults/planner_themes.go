@@ -5,6 +5,7 @@ import (
 
 	"distsim/internal/guests"
 	"distsim/internal/plan/schedule"
+	"distsim/internal/plan/settings"
 	"distsim/sim"
 )
 
@@ -68,7 +69,7 @@ func themes() []theme {
 
 // recipeOf is that of a seed in the test of a world.
 func recipeOf(w *sim.World, seed uint64) schedule.Recipe {
-	return w.Internals().State().Test.Recipe(seed)
+	return settings.Of(w).Test.Recipe(seed)
 }
 
 // scheduledTheme returns the theme of a seed.

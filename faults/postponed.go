@@ -4,20 +4,20 @@ import (
 	"slices"
 	"time"
 
-	"distsim/internal/kernel/startup"
+	"distsim/internal/plan/settings"
 	"distsim/sim"
 )
 
 // postpone leaves it to the runner to schedule the faults, once the servers are set up.
-func (in *Installed) postpone(state *startup.State) {
+func (in *Installed) postpone(facts *settings.Facts) {
 	w := in.stage.World
 	for _, e := range in.entries {
 		if f, ok := e.Fault.(Stall); ok {
 			f.selectBuilds(w) // before the first boots
 		}
 	}
-	state.Commands.Suspend = in.suspend
-	state.Schedule = func(delay time.Duration) {
+	facts.Suspend = in.suspend
+	facts.Schedule = func(delay time.Duration) {
 		for i := range in.entries {
 			if e := &in.entries[i]; e.After.Subject == 0 {
 				e.At = max(e.At+sim.Time(delay), w.Now())
@@ -30,7 +30,7 @@ func (in *Installed) postpone(state *startup.State) {
 	}
 }
 
-// suspend implements startup.Commands.Suspend.
+// suspend implements settings.Facts.Suspend.
 func (in *Installed) suspend(d time.Duration) {
 	if in.over {
 		return

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"slices"
 
+	"distsim/internal/plan/settings"
 	"distsim/sim"
 )
 
@@ -65,7 +66,7 @@ func (f Recreate) affected(w *sim.World, nodes []sim.NodeID) []sim.NodeID {
 }
 
 func isMovable(w *sim.World, id sim.NodeID) bool {
-	return slices.Contains(w.Internals().State().Movable, uint32(id))
+	return slices.Contains(settings.Of(w).Movable, uint32(id))
 }
 
 func (f Recreate) stops() Target      { return f.Target }
@@ -93,5 +94,5 @@ func (m Model) recreatable(w *sim.World) []sim.NodeID {
 // movesUnasked reports whether the fault matrix gives a server a new address although the model lacks Recreate.
 func (m Model) movesUnasked(w *sim.World, id sim.NodeID) bool {
 	restarts := m.mayStop(Terminate{}.Kind()) && !slices.Contains(m.Protected, id)
-	return restarts && !m.Allows(Recreate{}.Kind()) && isMovable(w, id) && !w.Internals().State().NoMoves
+	return restarts && !m.Allows(Recreate{}.Kind()) && isMovable(w, id) && !settings.Of(w).NoMoves
 }

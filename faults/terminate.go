@@ -9,7 +9,7 @@ import (
 
 	"distsim/internal/guests"
 	"distsim/internal/guests/container"
-	"distsim/internal/kernel/startup"
+	"distsim/internal/plan/settings"
 	"distsim/sim"
 )
 
@@ -32,18 +32,18 @@ type Terminate struct {
 const defaultGrace = 30 * time.Second
 
 // hasServices reports whether the nodes of a world are those of a Compose file.
-func hasServices(w *sim.World) bool { return w.Internals().State().Stops != nil }
+func hasServices(w *sim.World) bool { return settings.Of(w).Stops != nil }
 
 // stopOf says how a node is stopped, and whether it is a Compose service.
-func stopOf(w *sim.World, id sim.NodeID) (stop startup.Stop, isService bool) {
-	if stop, ok := w.Internals().State().Stops[uint32(id)]; ok {
+func stopOf(w *sim.World, id sim.NodeID) (stop settings.Stop, isService bool) {
+	if stop, ok := settings.Of(w).Stops[uint32(id)]; ok {
 		return stop, true
 	}
 	signal := container.SIGTERM
 	if m := w.Internals().Guest(uint32(id)); m.HasImage() {
 		signal = cmp.Or(m.Programs[0].StopSignal, signal)
 	}
-	return startup.Stop{Signal: signal, Name: container.SignalName(signal), Grace: defaultGrace}, false
+	return settings.Stop{Signal: signal, Name: container.SignalName(signal), Grace: defaultGrace}, false
 }
 
 func (Terminate) Kind() Kind       { return "terminate" }

@@ -63,7 +63,7 @@ func (w *World) awaitsTurn(ev *event) bool {
 	if i == 0 || l.late[i-1].epoch != ev.inc {
 		return false
 	}
-	if !w.startup.Settings.Rules.Has(semantics.OrderedRelease) {
+	if !w.startup.Rules.Has(semantics.OrderedRelease) {
 		w.startup.NoteBroken(semantics.OrderedRelease, fmt.Sprintf("at %s a message from %v to %v overtakes another on a FIFO link", seconds(w.now), ev.from, ev.to))
 		return false
 	}

@@ -6,6 +6,7 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/dev/testlevel"
+	"distsim/internal/plan/settings"
 	"distsim/sim"
 )
 
@@ -14,7 +15,7 @@ func budgeted(t *testing.T, seed uint64, budget map[uint32]int) (restarts map[si
 	m := patternsModel()
 	m.Kinds = append(m.Kinds, "wipe")
 	w := newClub(3, sim.Config{Seed: seed}).world
-	w.Internals().State().Boots = budget
+	settings.Of(w).Boots = budget
 	in, err := faults.Generate(m, w, time.Duration(scenesPhase))
 	if err != nil {
 		t.Fatal(err)

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"distsim/faults"
-	"distsim/internal/kernel/startup"
+	"distsim/internal/plan/settings"
 	"distsim/internal/report/cause"
 	"distsim/internal/run"
 )
@@ -81,7 +81,7 @@ func (s *Session) RepeatIsCostly() bool { return slices.ContainsFunc(s.first, sh
 
 // sharesBoot reports whether the work of a run leaves out a costly boot, which a repetition really makes.
 func sharesBoot(r Result) bool {
-	_, shares := r.Run.Plan.Param(startup.BootSeedParam)
+	_, shares := r.Run.Plan.Param(settings.BootSeedParam)
 	return shares
 }
 

@@ -10,9 +10,9 @@ import (
 	"distsim/internal/describe/steps"
 	"distsim/internal/describe/values"
 	"distsim/internal/guests"
-	"distsim/internal/kernel/startup"
 	"distsim/internal/plan/matrix"
 	"distsim/internal/plan/recovery"
+	"distsim/internal/plan/settings"
 	"distsim/internal/plan/sites"
 	"distsim/internal/run/player"
 	"distsim/internal/semantics"
@@ -24,7 +24,7 @@ type request struct {
 	system   *System
 	plan     faults.Plan
 	rules    semantics.Rules
-	settings startup.Settings
+	settings settings.Settings
 	opt      Options
 	look     <-chan time.Time // when the watchdog looks; nil: as Options.Hang says
 
@@ -105,7 +105,7 @@ func (r *request) try() (*attempt, ending) {
 	account.Audits = r.system.Audit != nil && r.rules.Has(semantics.RecordedFile)
 	account.Sampler, _ = r.opt.Observer.(guests.Sampler)
 	account.Debugger, _ = r.opt.Observer.(guests.Debugger)
-	account.Settings = r.settings
+	account.Settings = r.settings.OfGuests()
 	look, stop := r.look, func() {}
 	if look == nil && !r.opt.debugs() {
 		look, stop = looking(r.opt.Hang)
@@ -238,11 +238,13 @@ func skippingNothing(x *sim.Explore) *sim.Explore {
 	return &all
 }
 
+func (t *attempt) facts() *settings.Facts { return settings.Of(t.world) }
+
 // build fills the world and arranges what the plan says about it.
 func (t *attempt) build() error {
 	w := t.world
 	t.setup = &Setup{World: w, Workload: t.plan.Workload, MinChaos: t.plan.MinChaos}
-	w.Internals().State().Settings = t.settings
+	w.Internals().State().Rules, t.facts().Settings = t.settings.Rules, t.settings
 	t.system.Build(t.setup)
 	t.guard.property, t.guard.records = cmp.Or(t.guard.property, t.opt.Property, t.opt.Shortcuts.Until), t.opt.MaxRecords
 	if t.cut != nil && !t.cut.whole {
@@ -299,13 +301,13 @@ func (t *attempt) checkModel(entries []faults.Entry) {
 	if !t.drawn {
 		t.result.OutsideModel = t.model.Check(entries)
 		t.result.Bounds.Script = t.result.OutsideModel != nil
-		t.world.Internals().State().MaxDown = t.model.MaxDown
+		t.facts().MaxDown = t.model.MaxDown
 	}
 }
 
 // outsideModel says why the listed faults or the overrides of a finished run lie outside the model, or nil.
 func (t *attempt) outsideModel() error {
-	return cmp.Or(t.result.OutsideModel, t.world.Internals().State().TooManyDown, t.overridesOutside(), t.brokenGuarantee())
+	return cmp.Or(t.result.OutsideModel, t.facts().TooManyDown, t.overridesOutside(), t.brokenGuarantee())
 }
 
 // brokenGuarantee is a reason that releases before the rule PlausibleSchedules did not know. Their random schedules ignore it.

@@ -256,7 +256,7 @@ func (f *Facts) WorkloadClients() int {
 
 // informedAudit shows the world to the audit of a protocol, which finds there what it must read.
 func (t *attempt) informedAudit() func() sim.Node {
-	if !t.world.Internals().State().Protocol || guests.Marked(t.system.Audit) {
+	if !t.facts().Protocol || guests.Marked(t.system.Audit) {
 		return t.system.Audit
 	}
 	return func() sim.Node {

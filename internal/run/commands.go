@@ -10,6 +10,7 @@ import (
 	"distsim/internal/guests/container"
 	"distsim/internal/guests/guesttrace"
 	"distsim/internal/kernel/startup"
+	"distsim/internal/plan/settings"
 	"distsim/sim"
 )
 
@@ -21,14 +22,14 @@ const setupSignalWait = sim.Time(time.Minute)
 
 func (t *attempt) commands() *startup.Commands { return &t.world.Internals().State().Commands }
 
-func (t *attempt) hasCommands() bool { return t.commands().Scheduler != nil }
+func (t *attempt) hasCommands() bool { return t.facts().Scheduler != nil }
 
 // awaitsCommands is false in a run that has no recovery phase, such as one that only measures a system.
 func (t *attempt) awaitsCommands() bool { return t.hasCommands() && t.system.Quiet > 0 }
 
 func (t *attempt) enterStage(s startup.Stage) {
 	if t.hasCommands() {
-		t.commands().Scheduler.Enter(s)
+		t.facts().Scheduler.Enter(s)
 	}
 }
 
@@ -38,7 +39,7 @@ func (t *attempt) runFirstCommand() bool {
 	for _, id := range c.Nodes {
 		w.Internals().StartServer(id)
 	}
-	if !w.RunWhile(w.Now()+setupSignalWait, c.Scheduler.AwaitsSetup) {
+	if !w.RunWhile(w.Now()+setupSignalWait, t.facts().Scheduler.AwaitsSetup) {
 		return false
 	}
 	t.enterStage(startup.First)
@@ -59,8 +60,8 @@ func (t *attempt) runLastCommand() bool {
 func (t *attempt) awaitCommands(limit sim.Time) bool {
 	w, c := t.world, t.commands()
 	for c.Busy {
-		command := c.Scheduler.Oldest()
-		running := func() bool { return c.Busy && c.Scheduler.Oldest() == command }
+		command := t.facts().Scheduler.Oldest()
+		running := func() bool { return c.Busy && t.facts().Scheduler.Oldest() == command }
 		if !w.RunWhile(max(w.Now(), max(t.overtime.healed, sim.Time(command.Due))+limit), running) {
 			return false
 		}
@@ -77,7 +78,7 @@ func (t *attempt) awaitCommands(limit sim.Time) bool {
 }
 
 // endless is the violation by a command whose time is up.
-func (t *attempt) endless(c startup.Command) sim.Violation {
+func (t *attempt) endless(c settings.Command) sim.Violation {
 	since := max(t.overtime.healed, sim.Time(c.Due))
 	var stack string
 	for _, waiting := range guesttrace.WaitingClients(t.world) {

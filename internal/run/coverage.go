@@ -101,7 +101,7 @@ func (t *attempt) coverage(h []history.Op) *Coverage {
 	c.NeedsOperations, c.Guests = t.system.Own && t.setup.Judge != nil, len(t.world.Internals().Guests()) > 0
 	c.ofGuests(t.world, h, t.result.Auditor, t.result.SetupClient)
 	c.Episodes = len(t.checks.Episodes)
-	if name := t.world.Internals().State().RecipeName; name != "" {
+	if name := t.facts().RecipeName; name != "" {
 		c.Recipes = []Counted{{name, 1}}
 	}
 	t.coverStart(c, h)

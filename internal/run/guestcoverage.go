@@ -11,6 +11,7 @@ import (
 	"distsim/internal/doubt"
 	"distsim/internal/guests"
 	"distsim/internal/lazyregexp"
+	"distsim/internal/plan/settings"
 	"distsim/internal/text/phrase"
 	"distsim/sim"
 	"distsim/sim/history"
@@ -66,7 +67,7 @@ func (t *attempt) isGuest(id sim.NodeID) bool { return t.world.Internals().Guest
 
 // ofGuests enters the caveats of guests, and the errors of those that are clients.
 func (c *Coverage) ofGuests(w *sim.World, h []history.Op, auditor, setup sim.NodeID) {
-	for _, text := range slices.Concat(w.Internals().State().Unchecked, neverShown(w.Internals().Guests())) {
+	for _, text := range slices.Concat(settings.Of(w).Unchecked, neverShown(w.Internals().Guests())) {
 		countTexts(&c.Unchecked, Counted{text, 1})
 	}
 	for _, m := range w.Internals().Guests() {

@@ -22,9 +22,8 @@ func (t *attempt) declaredPrograms() (all []guests.Program) {
 		all = append(all, m.Programs...)
 	}
 	builds := []func() sim.Node{t.system.Setup, t.system.Audit}
-	for _, service := range t.world.Internals().State().Order {
-		job, _ := service.Job.(func() sim.Node)
-		builds = append(builds, job)
+	for _, service := range t.facts().Order {
+		builds = append(builds, service.Job)
 	}
 	for _, build := range builds {
 		if build != nil && guests.Marked(build) {

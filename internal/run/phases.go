@@ -7,6 +7,7 @@ import (
 	"distsim/checker"
 	"distsim/faults"
 	"distsim/internal/kernel/startup"
+	"distsim/internal/plan/settings"
 	"distsim/sim"
 )
 
@@ -73,7 +74,7 @@ func (t *attempt) quiet() bool {
 		}
 		t.overtime.healed = t.world.Now()
 	}
-	length := t.system.Quiet + t.world.Internals().State().Patience + t.workloadTime()
+	length := t.system.Quiet + t.facts().Patience + t.workloadTime()
 	ok := t.checkRecovery() && t.runClients(t.overtime.healed+sim.Time(length)) && t.finishClients()
 	if ok && t.plan.FullRecovery {
 		ok = t.world.RunUntil(max(t.world.Now(), t.overtime.healed+sim.Time(t.system.Quiet)))
@@ -128,8 +129,8 @@ func (t *attempt) chaos() bool {
 		least = max(least, s.Model.Busy, s.Chaos/2)
 	}
 	alone := t.withoutClients()
-	commands := t.commands()
-	busy := func() bool { return !w.ClientsDone() && !commands.Calm || alone && t.withoutClients() }
+	facts := t.facts()
+	busy := func() bool { return !w.ClientsDone() && !facts.Calm || alone && t.withoutClients() }
 	end := from + sim.Time(s.Chaos)
 	rest := func() bool {
 		return t.installed.RunWhile(from+sim.Time(least), nil) && t.installed.RunWhile(end, busy) && t.coverLateWork(end)
@@ -145,7 +146,7 @@ func (t *attempt) chaos() bool {
 // coverLateWork lets faults strike while the servers do the work that the clients have left them.
 func (t *attempt) coverLateWork(end sim.Time) bool {
 	w := t.world
-	length := w.Internals().State().LateWork
+	length := settings.Of(w).LateWork
 	return length == 0 || w.Now() >= end || t.installed.RunWhile(min(w.Now()+sim.Time(length), end), nil)
 }
 

@@ -7,6 +7,7 @@ import (
 
 	"distsim/internal/evidence"
 	"distsim/internal/guests"
+	"distsim/internal/plan/settings"
 	"distsim/internal/semantics"
 	"distsim/sim"
 )
@@ -21,7 +22,7 @@ func (t *attempt) watchPorts() {
 	}
 	w, served := t.world, new([]sim.NodeID)
 	t.listening = served
-	w.Internals().State().BeforeFault = func() {
+	settings.Of(w).BeforeFault = func() {
 		t.guard.Account().Faulted = true
 		if len(*served) == 0 {
 			*served = slices.DeleteFunc(mayListen(w), func(id sim.NodeID) bool { return !listens(w, id) })

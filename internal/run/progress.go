@@ -43,11 +43,11 @@ func (t *attempt) core() bool {
 // askCore leaves some servers healthy, and reports whether they answer.
 func (t *attempt) askCore() bool {
 	promise := *t.system.Progress
-	state := t.world.Internals().State()
-	state.NoPowerLoss = state.NoPowerLoss && t.rules.Has(semantics.LivenessWithinModel)
-	if state.MoreHealthy != 0 {
+	facts := t.facts()
+	facts.NoPowerLoss = facts.NoPowerLoss && t.rules.Has(semantics.LivenessWithinModel)
+	if facts.MoreHealthy != 0 {
 		promise.Core = slices.Clone(promise.Core)
-		promise.Core[len(promise.Core)-1].Well += state.MoreHealthy
+		promise.Core[len(promise.Core)-1].Well += facts.MoreHealthy
 	}
 	if t.opt.Shortcuts.AllHealthy {
 		promise.Core = faults.AnyOf(t.world.ServerCount())
@@ -140,7 +140,7 @@ func (t *attempt) measure() {
 
 // addStallHint tells a test that draws its input what else can explain a liveness violation.
 func (t *attempt) addStallHint(findings []Finding) {
-	hint := t.world.Internals().State().StallHint
+	hint := t.facts().StallHint
 	if _, drawn := t.plan.Param("input"); !drawn || hint == "" {
 		return
 	}

@@ -15,8 +15,8 @@ import (
 	"distsim/internal/doubt"
 	"distsim/internal/guests"
 	"distsim/internal/kernel/display"
-	"distsim/internal/kernel/startup"
 	"distsim/internal/plan/matrix"
+	"distsim/internal/plan/settings"
 	"distsim/sim"
 	"distsim/sim/history"
 )
@@ -174,7 +174,7 @@ func (t *attempt) sumUp() *Result {
 	r.EndedEarly = !t.complete && len(w.Violations()) > 0
 	r.looks, r.mistakes = t.overtime.looks, t.monitor.watch.Found
 	r.OutsideModel = t.outsideModel()
-	r.Bounds.Script = r.Bounds.Script || w.Internals().State().TooManyDown != nil
+	r.Bounds.Script = r.Bounds.Script || settings.Of(w).TooManyDown != nil
 	r.Findings = nil
 	for _, v := range t.world.Violations() {
 		if t.matters(v.Property) {
@@ -227,12 +227,12 @@ func (t *attempt) sumUp() *Result {
 func (t *attempt) effectiveParams(params []faults.Param) []faults.Param {
 	return slices.DeleteFunc(slices.Clone(params), func(p faults.Param) bool {
 		switch p.Name {
-		case startup.LateParam:
+		case settings.LateParam:
 			return !t.guard.Account().Late.Used
-		case startup.FastRestartsParam:
+		case settings.FastRestartsParam:
 			return !t.guard.Account().Shared.Lagged
 		}
-		return p.Name == startup.LeadParam && t.once
+		return p.Name == settings.LeadParam && t.once
 	})
 }
 

@@ -16,8 +16,8 @@ func (t *attempt) recordSemantics(r *Result) {
 	mounts := r.Guests.Any() || t.settings.MountsHandlers
 	lateRest := t.setup.Rest != nil && t.setup.Rest.NoDeadline
 	disturbs := func(o faults.Override) bool { return o.ID.Purpose == sim.ForLoss || o.ID.Purpose == sim.ForLatency }
-	state := t.world.Internals().State()
-	if !t.rules.AreFirst() && (mounts || t.failedWaiting || t.prolonged || t.guard.storm.reported || t.keepsGuarantees() || state.NoPowerLoss || state.Protocol || t.system.Audit != nil || lateRest || slices.ContainsFunc(t.plan.Overrides, disturbs)) {
+	facts := t.facts()
+	if !t.rules.AreFirst() && (mounts || t.failedWaiting || t.prolonged || t.guard.storm.reported || t.keepsGuarantees() || facts.NoPowerLoss || facts.Protocol || t.system.Audit != nil || lateRest || slices.ContainsFunc(t.plan.Overrides, disturbs)) {
 		r.Plan.Semantics = t.rules.Version()
 	}
 	if mounts {

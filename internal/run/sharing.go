@@ -6,7 +6,7 @@ import (
 	"distsim/sim"
 )
 
-// The runs of several seeds may begin alike; see startup.Settings.BootSeed.
+// The runs of several seeds may begin alike; see settings.Settings.BootSeed.
 
 // shareBoot precedes the building of the world.
 func (t *attempt) shareBoot() {
@@ -59,6 +59,6 @@ func (t *attempt) warmUp() bool {
 // releaseFaults ends what the run has in common with others.
 func (t *attempt) releaseFaults() {
 	t.part()
-	t.world.Internals().State().Schedule(time.Duration(t.start.delay))
+	t.facts().Schedule(time.Duration(t.start.delay))
 	t.checkModel(t.installed.Resolved())
 }

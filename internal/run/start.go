@@ -37,7 +37,7 @@ type startState struct {
 // holdClients gives the run a setup phase, if it has anything to wait for.
 func (t *attempt) holdClients() {
 	s := &t.start
-	prepares := t.system.Setup != nil || len(t.world.Internals().State().Order) > 0 || t.hasCommands() || t.hasImages()
+	prepares := t.system.Setup != nil || len(t.facts().Order) > 0 || t.hasCommands() || t.hasImages()
 	firstBoot := !prepares && t.firstBootsTurn() && !t.checks.HasEpisodes() && !t.checks.ProbeIsUnfit()
 	startIsSet := !t.drawn || t.plan.Start != 0
 	switch known := cmp.Or(t.measured, t.system.Startup); {
@@ -70,7 +70,7 @@ func (t *attempt) aging() time.Duration {
 	if t.plan.Start != 0 || !t.drawn {
 		return 0
 	}
-	return t.world.Internals().State().Age
+	return t.settings.Age
 }
 
 // mayListen lists the servers that are guests and can have sockets.

@@ -75,7 +75,7 @@ func (t *attempt) coverStart(c *Coverage, h []history.Op) {
 			c.SharedBoots, c.BootSeeds = 1, []uint64{seed}
 		}
 		if len(t.result.Phases) > 0 && t.result.Phases[0].Name != "setup" {
-			c.Started = startedAt(t.plan.Start, t.world.Internals().State().Age)
+			c.Started = startedAt(t.plan.Start, t.settings.Age)
 		}
 		return
 	}

@@ -7,7 +7,7 @@ import (
 
 	"distsim/checker"
 	"distsim/internal/evidence"
-	"distsim/internal/kernel/startup"
+	"distsim/internal/plan/settings"
 	"distsim/sim"
 )
 
@@ -19,19 +19,19 @@ const (
 	headStart = time.Second
 )
 
-// order is how far the services of startup.State.Order have got.
+// order is how far the services of settings.Facts.Order have got.
 type order struct {
 	w        *sim.World
-	services []startup.Service
+	services []settings.Service
 	started  []bool
 	healthy  map[uint32]bool // the servers that have been so
-	checked  map[uint32]bool // likewise, for startup.Need.Checked
+	checked  map[uint32]bool // likewise, for settings.Need.Checked
 }
 
 // startInOrder starts each service once those that it needs are ready. It reports whether the run goes on.
 func (t *attempt) startInOrder() bool {
 	w, world := t.world, t.world.Internals()
-	services := world.State().Order
+	services := t.facts().Order
 	o := order{w: w, services: services, started: make([]bool, len(services)), healthy: map[uint32]bool{}, checked: map[uint32]bool{}}
 	if len(services) == 0 {
 		return true
@@ -51,7 +51,7 @@ func (t *attempt) startInOrder() bool {
 		for _, id := range services[i].Servers {
 			world.StartServer(id)
 		}
-		if job, _ := services[i].Job.(func() sim.Node); job != nil && !t.runSetup(job, services[i].Attempts) {
+		if job := services[i].Job; job != nil && !t.runSetup(job, services[i].Attempts) {
 			return false
 		}
 		o.started[i] = true
@@ -67,7 +67,7 @@ func (o *order) next() int {
 	for i, s := range o.services {
 		switch {
 		case o.started[i]:
-			settled = settled && o.met(startup.Need{Service: i})
+			settled = settled && o.met(settings.Need{Service: i})
 		case o.unmet(i) != nil:
 		case s.Job == nil:
 			return i
@@ -95,7 +95,7 @@ func (o *order) patience() sim.Time {
 }
 
 // unmet is the first need for which a service still waits, or nil.
-func (o *order) unmet(service int) *startup.Need {
+func (o *order) unmet(service int) *settings.Need {
 	needs := o.services[service].Needs
 	for i := range needs {
 		if !o.met(needs[i]) {
@@ -105,12 +105,12 @@ func (o *order) unmet(service int) *startup.Need {
 	return nil
 }
 
-func (o *order) met(need startup.Need) bool {
+func (o *order) met(need settings.Need) bool {
 	return o.started[need.Service] && o.lagging(need) < 0
 }
 
 // lagging is the index of the first server that does not meet a need, or -1.
-func (o *order) lagging(need startup.Need) int {
+func (o *order) lagging(need settings.Need) int {
 	return slices.IndexFunc(o.services[need.Service].Servers, func(id uint32) bool {
 		if need.Checked && !o.hasShown(id, "healthy", o.checked) {
 			return true

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"distsim/internal/kernel/startup"
+	"distsim/internal/plan/settings"
 	"distsim/internal/semantics"
 	"distsim/sim"
 )
@@ -12,7 +12,7 @@ import (
 // A supervisor keeps the restarts that follow from other faults within the run's budget of boots. A service that exits
 // while its database is down would otherwise boot every second of a long outage. One with a limit of restarts has Docker's delays instead.
 type supervisor struct {
-	state  *startup.State
+	facts  *settings.Facts
 	slowed []slowedNode
 }
 
@@ -24,15 +24,15 @@ type slowedNode struct {
 
 // Once such restarts have cost this much, each further delay of a node is so many times its previous one.
 const (
-	freeSupervision = startup.WholeBudget / 2
+	freeSupervision = settings.WholeBudget / 2
 	backoffFactor   = 4
 )
 
 // supervise begins to do so. The function that it returns ends that, and starts the nodes that are held back.
 func (t *attempt) supervise() (end func()) {
 	w, account := t.world, t.guard.Account()
-	s := &supervisor{state: w.Internals().State()}
-	if s.state.Boots == nil || !t.rules.Has(semantics.BootBudget) {
+	s := &supervisor{facts: t.facts()}
+	if s.facts.Boots == nil || !t.rules.Has(semantics.BootBudget) {
 		return func() {}
 	}
 	account.Supervise = func(node uint32, delay time.Duration) time.Duration { return s.delay(w, sim.NodeID(node), delay) }
@@ -48,9 +48,9 @@ func (t *attempt) supervise() (end func()) {
 
 // delay charges a restart, and says when it happens.
 func (s *supervisor) delay(w *sim.World, id sim.NodeID, usual time.Duration) time.Duration {
-	cost := s.state.Boots.Cost(uint32(id))
-	s.state.Supervised += cost
-	if cost == 0 || s.state.Supervised <= freeSupervision {
+	cost := s.facts.Boots.Cost(uint32(id))
+	s.facts.Supervised += cost
+	if cost == 0 || s.facts.Supervised <= freeSupervision {
 		return usual
 	}
 	i := slices.IndexFunc(s.slowed, func(n slowedNode) bool { return n.id == id })

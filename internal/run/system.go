@@ -8,9 +8,9 @@ import (
 	"distsim/internal/check/lookahead"
 	"distsim/internal/check/witness"
 	"distsim/internal/doubt"
-	"distsim/internal/kernel/startup"
 	"distsim/internal/plan/matrix"
 	"distsim/internal/plan/recovery"
+	"distsim/internal/plan/settings"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
@@ -96,7 +96,7 @@ type System struct {
 	NoDeadline bool
 
 	// These are not part of the API.
-	Settings   startup.Settings
+	Settings   settings.Settings
 	Own        bool       // a test has built it from its own nodes and properties, so each of those is meant to be exercised
 	Doubts     doubt.List // about its settings, for every run
 	Recovery   recovery.Checks

@@ -13,8 +13,8 @@ import (
 	"distsim/internal/describe/nodenames"
 	"distsim/internal/doubt"
 	"distsim/internal/guests"
-	"distsim/internal/kernel/startup"
 	"distsim/internal/plan/recovery"
+	"distsim/internal/plan/settings"
 	"distsim/internal/text/phrase"
 	"distsim/sim"
 )
@@ -64,7 +64,7 @@ func (t *attempt) judgeExceptions() {
 	byDefault := t.drawn && t.system.Recovery.Longest > 0 && !t.accepts(doubt.Exception) && !t.broken && len(t.world.Violations()) == 0
 	if byDefault && !t.settings.Exceptions && len(t.exceptions()) > 0 {
 		t.settings.Exceptions = true
-		t.plan.Params = append(slices.Clip(t.plan.Params), faults.Param{Name: startup.ExceptionsParam, Value: startup.Fail})
+		t.plan.Params = append(slices.Clip(t.plan.Params), faults.Param{Name: settings.ExceptionsParam, Value: settings.Fail})
 	}
 	if !t.settings.Exceptions {
 		return

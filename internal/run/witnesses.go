@@ -7,6 +7,7 @@ import (
 	"distsim/checker"
 	"distsim/internal/check/witness"
 	"distsim/internal/guests"
+	"distsim/internal/plan/settings"
 	"distsim/sim/history"
 )
 
@@ -28,7 +29,7 @@ func (r *Result) SeekWitnesses(known *witness.Record, asserted func() bool) {
 	r.Coverage.Witnesses = record
 	record.HasJudge, record.HasCheck = c.judge != nil, c.hasCheck
 	record.Kit = r.World.Internals().State().Kit
-	record.Count(r.workload(record.Kit), r.World.Internals().State().Optional)
+	record.Count(r.workload(record.Kit), settings.Of(r.World).Optional)
 	passes := len(r.Findings) == 0 && !slices.ContainsFunc(c.results, func(x checker.Result) bool { return x.Verdict != checker.Holds })
 	for _, p := range r.Properties {
 		judged := slices.ContainsFunc(c.results, func(x checker.Result) bool { return x.Property == p.Name })

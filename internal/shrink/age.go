@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/internal/kernel/startup"
+	"distsim/internal/plan/settings"
 	"distsim/sim"
 )
 
@@ -13,7 +13,7 @@ import (
 func (s *searcher) younger() {
 	const slack = 1 // idle time may have no records
 	age := ageOf(s.best.Plan)
-	for _, shorter := range []time.Duration{0, startup.LeastAge} {
+	for _, shorter := range []time.Duration{0, settings.LeastAge} {
 		if shorter < age && s.try(withAge(s.best.Plan, age, shorter), slack) {
 			return
 		}
@@ -22,7 +22,7 @@ func (s *searcher) younger() {
 
 // ageOf is 0 for a plan whose start does not include an age.
 func ageOf(p faults.Plan) time.Duration {
-	text, _ := p.Param(startup.AgeParam)
+	text, _ := p.Param(settings.AgeParam)
 	age, err := time.ParseDuration(text)
 	if err != nil || sim.Time(age) > p.Start {
 		return 0
@@ -31,7 +31,7 @@ func ageOf(p faults.Plan) time.Duration {
 }
 
 // WithoutAge returns a plan whose clients and faults begin without idle time before them. It is not part of the API.
-func WithoutAge(p faults.Plan) (faults.Plan, startup.Aged) {
+func WithoutAge(p faults.Plan) (faults.Plan, settings.Aged) {
 	age := ageOf(p)
 	if age <= 0 {
 		return p, false
@@ -44,7 +44,7 @@ func withAge(p faults.Plan, from, to time.Duration) faults.Plan {
 	by := sim.Time(from - to)
 	p.Start -= by
 	p = warp(p, func(t sim.Time) sim.Time { return t - by })
-	i := slices.IndexFunc(p.Params, func(x faults.Param) bool { return x.Name == startup.AgeParam })
+	i := slices.IndexFunc(p.Params, func(x faults.Param) bool { return x.Name == settings.AgeParam })
 	if to == 0 {
 		p.Params = slices.Delete(p.Params, i, i+1)
 	} else {

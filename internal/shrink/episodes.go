@@ -5,14 +5,14 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/internal/kernel/startup"
+	"distsim/internal/plan/settings"
 	"distsim/sim"
 )
 
 // oneEpisode tries the episodes of the best plan one at a time, each at the start of the run. It begins with the last
 // before the failure, since the service has passed most checks after the others.
 func (s *searcher) oneEpisode() {
-	text, _ := s.best.Plan.Param(startup.LeadParam)
+	text, _ := s.best.Plan.Param(settings.LeadParam)
 	lead, err := time.ParseDuration(text)
 	if err != nil {
 		return

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"distsim/internal/kernel/startup"
+	"distsim/internal/plan/settings"
 	"distsim/internal/semantics"
 	"distsim/sim"
 	"distsim/sim/history"
@@ -33,11 +33,11 @@ type sizing struct {
 }
 
 // kit checks the listed sizes, and describes them to simtest.
-func (s sizing) kit(least, byDefault int) startup.Kit {
+func (s sizing) kit(least, byDefault int) settings.Kit {
 	for _, n := range s.listed {
 		require(n >= least, fmt.Sprintf("each of %s.Sizes must be at least %d", s.adapter, least))
 	}
-	kit := startup.Kit{Default: cmp.Or(s.fixed, byDefault), Least: least, Fixed: s.fixed != 0}
+	kit := settings.Kit{Default: cmp.Or(s.fixed, byDefault), Least: least, Fixed: s.fixed != 0}
 	switch {
 	case len(s.listed) == 0:
 		kit.NotTested = fmt.Sprintf("other values of %s.%s than %d; list some in %[1]s.Sizes", s.adapter, s.field, kit.Default)
@@ -51,10 +51,10 @@ func (s sizing) kit(least, byDefault int) startup.Kit {
 
 // in is the size in a world; 0 stands for the default. The first that is listed serves the runs that measure a test.
 func (s sizing) in(w *sim.World) int {
-	state := w.Internals().State()
-	size := cmp.Or(s.fixed, state.Servers)
-	if state.Servers != 0 && size != state.Servers {
-		state.Unchecked = append(state.Unchecked, fmt.Sprintf("%s.Sizes, since the adapter that builds the world sets %s to %d", s.adapter, s.field, size))
+	facts := settings.Of(w)
+	size := cmp.Or(s.fixed, facts.Servers)
+	if facts.Servers != 0 && size != facts.Servers {
+		facts.Unchecked = append(facts.Unchecked, fmt.Sprintf("%s.Sizes, since the adapter that builds the world sets %s to %d", s.adapter, s.field, size))
 	}
 	if size == 0 && len(s.listed) > 0 {
 		return s.listed[0]

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"distsim/checker"
+	"distsim/internal/plan/settings"
 	"distsim/internal/semantics"
 	"distsim/nodes/client"
 	"distsim/nodes/twopc"
@@ -81,7 +82,7 @@ func (c TwoPhaseCommit) Build(w *sim.World) {
 	c.Participants = c.sizing().in(w)
 	c = c.complete()
 	require(w.ServerCount() == 0, "call TwoPhaseCommit.Build before you add other servers")
-	w.Internals().State().Participants = c.Participants
+	settings.Of(w).Participants = c.Participants
 	owners := map[string]sim.NodeID{}
 	for i, account := range twopc.AccountNames(c.accounts()) {
 		owners[account] = sim.Server(2 + i%c.Participants)
@@ -152,7 +153,7 @@ func (c TwoPhaseCommit) accounts() int { return 2 * c.Participants }
 // readAll reads all accounts. Their number comes from Build, which may have another size than Config.
 func (c TwoPhaseCommit) readAll(p *sim.Proc, w *sim.World) {
 	if w != nil {
-		c.Participants = cmp.Or(w.Internals().State().Participants, c.Participants)
+		c.Participants = cmp.Or(settings.Of(w).Participants, c.Participants)
 	}
 	teller{TwoPhaseCommit: c}.do(p, p.NextOp(), twopc.Audit(c.accounts()))
 }

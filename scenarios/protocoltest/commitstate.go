@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"distsim/internal/plan/settings"
 	"distsim/nodes/twopc/bank"
 	"distsim/nodes/twopc/invariant"
 	"distsim/sim"
@@ -153,7 +154,7 @@ func (m *commitMirror) follow(i int, was TxState) TxState {
 // noneInDoubt names a participant that still waits for a decision.
 func (c TwoPhaseCommit) noneInDoubt(w *sim.World) error {
 	h := w.PeekHistory()
-	for n := range cmp.Or(w.Internals().State().Participants, c.Participants) {
+	for n := range cmp.Or(settings.Of(w).Participants, c.Participants) {
 		id := sim.Server(2 + n)
 		server := w.Node(id)
 		for i := range h {

@@ -60,13 +60,13 @@ func (c GuestTwoPhaseCommit) Build(w *sim.World) {
 	}
 }
 
-func (c GuestTwoPhaseCommit) settings() settings {
+func (c GuestTwoPhaseCommit) settings() clientSettings {
 	requireGuests("GuestTwoPhaseCommit.Coordinator", c.Coordinator)
 	require(len(c.Participants) >= 2, "GuestTwoPhaseCommit.Participants must have at least 2 servers")
 	requireGuests("each of GuestTwoPhaseCommit.Participants", c.Participants...)
 	require(c.Client != nil, "set GuestTwoPhaseCommit.Client to the Node method of guest.Func(protocoltest.GuestCommitClient(…))")
 	require(c.Timeout >= time.Millisecond, "set GuestTwoPhaseCommit.Timeout to how long the coordinator waits for votes, such as time.Second")
-	return settings{Maker: commitMaker, Servers: 1 + len(c.Participants), Timeout: c.Timeout}
+	return clientSettings{Maker: commitMaker, Servers: 1 + len(c.Participants), Timeout: c.Timeout}
 }
 
 // GuestCommitClient returns the main function of the clients of a [GuestTwoPhaseCommit], for guest.Func.

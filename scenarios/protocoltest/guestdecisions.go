@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"distsim/internal/guests/observed"
+	"distsim/internal/plan/settings"
 	"distsim/sim"
 )
 
@@ -50,8 +51,8 @@ func observeDecisions(w *sim.World, servers []func() sim.Node) {
 		}
 	}
 	if len(hidden) > 0 {
-		state := w.Internals().State()
-		state.Unchecked = append(state.Unchecked, fmt.Sprintf("the decisions in the memory of %s; give their guest.State the field %q",
+		facts := settings.Of(w)
+		facts.Unchecked = append(facts.Unchecked, fmt.Sprintf("the decisions in the memory of %s; give their guest.State the field %q",
 			strings.Join(hidden, ", "), transactionsField))
 	}
 	if len(hidden) == len(servers) {

@@ -9,6 +9,7 @@ import (
 
 	"distsim/checker"
 	"distsim/checker/service"
+	"distsim/internal/plan/settings"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
@@ -60,7 +61,7 @@ func fencingIfAny(h []history.Op) ([]checker.Result, error) {
 // Build adds the servers and clients to a world.
 func (l GuestLock) Build(w *sim.World) {
 	w.Internals().State().Kit = true
-	w.Internals().State().Optional = optionalOfLocks
+	settings.Of(w).Optional = optionalOfLocks
 	s := l.settings()
 	for _, server := range l.Servers {
 		w.AddServer(server)
@@ -69,17 +70,17 @@ func (l GuestLock) Build(w *sim.World) {
 	for range clients {
 		w.AddClient(s.node(l.Client, writing))
 	}
-	state := w.Internals().State()
-	state.Unchecked = append(state.Unchecked, fmt.Sprintf("two holders for up to %v, which one-holder tolerates, so a clock drift of up to 1%% cannot show; "+
+	facts := settings.Of(w)
+	facts.Unchecked = append(facts.Unchecked, fmt.Sprintf("two holders for up to %v, which one-holder tolerates, so a clock drift of up to 1%% cannot show; "+
 		"a drift of 5%% can", l.tolerance()))
 }
 
-func (l GuestLock) settings() settings {
+func (l GuestLock) settings() clientSettings {
 	require(len(l.Servers) > 0, "GuestLock.Servers must have a server")
 	requireGuests("each of GuestLock.Servers", l.Servers...)
 	require(l.Client != nil, "set GuestLock.Client to the Node method of guest.Func(protocoltest.GuestLockClient(…))")
 	require(l.Lease >= time.Millisecond, "set GuestLock.Lease to how long a lease lasts, such as 2 * time.Second")
-	return settings{Maker: lockMaker, Timeout: l.Lease}
+	return clientSettings{Maker: lockMaker, Timeout: l.Lease}
 }
 
 // GuestLockClient returns the main function of the clients of a [GuestLock], for guest.Func.

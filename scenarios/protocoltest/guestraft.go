@@ -8,6 +8,7 @@ import (
 
 	"distsim/checker/spec"
 	"distsim/internal/check/raftmirror"
+	"distsim/internal/plan/settings"
 	"distsim/internal/semantics"
 	"distsim/nodes/kv"
 	"distsim/sim"
@@ -54,7 +55,7 @@ func (r GuestRaft) Build(w *sim.World) {
 	for _, server := range r.Servers {
 		w.AddServer(server)
 	}
-	w.Internals().State().Elects = true
+	settings.Of(w).Elects = true
 	watchAudit(w, r.bound())
 	group := raftmirror.Observe(w, w.Servers(), stateFields(r.Servers[0]))
 	if group != nil {
@@ -72,7 +73,7 @@ func (r GuestRaft) Build(w *sim.World) {
 	}
 }
 
-func (r GuestRaft) settings() settings {
+func (r GuestRaft) settings() clientSettings {
 	mix := cmp.Or(r.Mix, kv.Mix{Get: 1, Put: 2})
 	require(len(r.Servers) >= 2, "GuestRaft.Servers must have at least 2 servers")
 	requireGuests("each of GuestRaft.Servers", r.Servers...)
@@ -87,5 +88,5 @@ func (r GuestRaft) settings() settings {
 	}
 	err := raftmirror.Fields(fields).Check()
 	require(err == nil, fmt.Sprint(err))
-	return settings{Maker: kvMaker, Servers: len(r.Servers), Timeout: r.Timeout, Mix: mix, Retries: r.Retries, ExtraKeys: r.ExtraKeys}
+	return clientSettings{Maker: kvMaker, Servers: len(r.Servers), Timeout: r.Timeout, Mix: mix, Retries: r.Retries, ExtraKeys: r.ExtraKeys}
 }

@@ -37,8 +37,8 @@ const workloadTimeouts = 30
 // an outage has lasted.
 const reconnectTime = time.Minute
 
-// settings are what an adapter tells the process of a client, in its one argument.
-type settings struct {
+// clientSettings are what an adapter tells the process of a client, in its one argument.
+type clientSettings struct {
 	Maker   string // the function that must have made the client
 	Task    task
 	Servers int
@@ -49,7 +49,7 @@ type settings struct {
 	ExtraKeys int `json:",omitempty"`
 }
 
-func (s settings) node(client func(args ...string) func() sim.Node, t task) func() sim.Node {
+func (s clientSettings) node(client func(args ...string) func() sim.Node, t task) func() sim.Node {
 	s.Task = t
 	text, _ := json.Marshal(s) // it has only strings and numbers
 	return client(string(text))
@@ -57,7 +57,7 @@ func (s settings) node(client func(args ...string) func() sim.Node, t task) func
 
 // A process is a running client.
 type process struct {
-	settings
+	clientSettings
 	began time.Time
 	last  history.ID
 }
@@ -67,7 +67,7 @@ const idsPerIncarnation = 100_000
 
 func startProcess(maker string) *process {
 	p := &process{began: time.Now()}
-	given := len(os.Args) == 2 && json.Unmarshal([]byte(os.Args[1]), &p.settings) == nil
+	given := len(os.Args) == 2 && json.Unmarshal([]byte(os.Args[1]), &p.clientSettings) == nil
 	require(given, "pass the result of "+maker+" to guest.Func, and set the adapter's Client to the Node method of that program")
 	require(p.Maker == maker, "the adapter's Client must come from "+p.Maker+", not from "+maker)
 	incarnation := 1

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"distsim/checker/service"
+	"distsim/internal/plan/settings"
 	"distsim/nodes/lock/invariant"
 	"distsim/sim"
 	"distsim/sim/simtest"
@@ -63,7 +64,7 @@ func (l Lock) Config() simtest.Config {
 // Build adds the servers, clients and invariants to a world.
 func (l Lock) Build(w *sim.World) {
 	w.Internals().State().Kit = true
-	w.Internals().State().Optional = optionalOfLocks
+	settings.Of(w).Optional = optionalOfLocks
 	l.Servers = l.sizing().in(w)
 	l = l.complete()
 	for range l.Servers {

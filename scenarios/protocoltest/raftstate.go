@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"distsim/internal/check/raftmirror"
+	"distsim/internal/plan/settings"
 	"distsim/internal/semantics"
 	"distsim/nodes/raft/invariant"
 	"distsim/sim"
@@ -44,8 +45,8 @@ func (g *raftGroup) invariants(w *sim.World) []sim.Invariant {
 	if oneSeedIn(16, w) {
 		g.watchIdleLog(w)
 	}
-	if state := w.Internals().State(); g.raft.changesVoters() {
-		state.Unchecked = append(state.Unchecked, "keeps-leader, since a server that was removed may disturb the leader")
+	if facts := settings.Of(w); g.raft.changesVoters() {
+		facts.Unchecked = append(facts.Unchecked, "keeps-leader, since a server that was removed may disturb the leader")
 	} else {
 		rules = append(rules, mirrors.KeepsLeader(w.Servers(), g.raft.Timeout))
 	}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"time"
 
+	"distsim/internal/plan/settings"
 	"distsim/internal/semantics"
 	"distsim/sim"
 	"distsim/sim/history"
@@ -15,12 +16,12 @@ import (
 // watchAudit holds the audit to the bound of the liveness check, for an adapter that has no MaxStall. That is the
 // adapter's own, unless the test has raised it or has turned the check off.
 func watchAudit(w *sim.World, bound time.Duration) {
-	state := w.Internals().State()
+	facts := settings.Of(w)
 	w.AddInvariant(sim.Observe(func(w *sim.World, id sim.NodeID) {
-		if !id.IsClient() || state.LiveBound == 0 {
+		if !id.IsClient() || facts.LiveBound == 0 {
 			return
 		}
-		if v := slowAudit(w, max(bound, state.LiveBound), "Config.Live.Bound"); v != nil {
+		if v := slowAudit(w, max(bound, facts.LiveBound), "Config.Live.Bound"); v != nil {
 			v.Property = servesClients
 			w.Report(*v)
 		}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"distsim/internal/evidence"
+	"distsim/internal/plan/settings"
 	"distsim/internal/semantics"
 	"distsim/sim"
 	"distsim/sim/history"
@@ -30,13 +31,13 @@ type stallWatch struct {
 }
 
 func watchStalls(w *sim.World, limit time.Duration, symptom string) *stallWatch {
-	state := w.Internals().State()
-	state.Protocol = true
+	facts := settings.Of(w)
+	facts.Protocol = true
 	if !applies(w, semantics.KeepsServing) {
 		return &stallWatch{}
 	}
 	s := &stallWatch{world: w, limit: limit, symptom: symptom}
-	state.Patience = s.patience()
+	facts.Patience = s.patience()
 	w.AddInvariant(s)
 	return s
 }

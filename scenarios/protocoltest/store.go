@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"distsim/checker/spec"
+	"distsim/internal/plan/settings"
 	"distsim/nodes/kv"
 	"distsim/scenarios/internal/kit"
 	"distsim/sim"
@@ -107,7 +108,7 @@ func (s Store) quorumOf(n int) int {
 }
 
 func (s Store) addServers(w *sim.World) {
-	w.Internals().State().Protocol = true
+	settings.Of(w).Protocol = true
 	watchAudit(w, failovers*s.Timeout)
 	for range s.Servers {
 		w.AddServer(s.Server)

@@ -6,6 +6,7 @@ import (
 
 	"distsim/internal/doubt"
 	"distsim/internal/kernel/startup"
+	"distsim/internal/plan/settings"
 	"distsim/sim"
 )
 
@@ -26,7 +27,7 @@ func (g *raftGroup) watchIdleLog(w *sim.World) {
 			from, grew, highest = min(from, w.Now()), w.Now(), g.committed
 		}
 		if grew-from > growingTimeouts*timeout {
-			w.Internals().State().Doubts.Add(doubt.New(doubt.Waste, "check what the leader does after a commit",
+			settings.Of(w).Doubts.Add(doubt.New(doubt.Waste, "check what the leader does after a commit",
 				"the log keeps growing although no client sends a request"))
 			return false
 		}
@@ -61,7 +62,7 @@ func (f *firstCallWatch) begin(client sim.NodeID) (end func(outcome TxState)) {
 		}
 		f.unanswered++
 		if f.unanswered == unansweredCalls {
-			w.Internals().State().Doubts.Add(doubt.New(doubt.Waste, "let the coordinator reply when it decides",
+			settings.Of(w).Doubts.Add(doubt.New(doubt.Waste, "let the coordinator reply when it decides",
 				"the first Call of each transaction returns Unknown, even without faults"))
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/plan/settings"
 	"distsim/sim"
 )
 
@@ -44,17 +45,17 @@ func (l *Live) nominal() int { return cmp.Or(l.Servers, len(l.Exempt)+2) }
 
 // fit adapts the check to the size of a world.
 func (l Live) fit(w *sim.World) error {
-	n, state := w.ServerCount(), w.Internals().State()
+	n, facts := w.ServerCount(), settings.Of(w)
 	switch {
 	case l.ServersOf != nil:
 		healthy := cmp.Or(l.ServersOf(n), l.Servers)
 		if healthy < 1 {
 			return fmt.Errorf("Config.Live.ServersOf(%d) returned %d; at least one server must stay healthy", n, healthy)
 		}
-		state.MoreHealthy = healthy - l.nominal()
+		facts.MoreHealthy = healthy - l.nominal()
 		l.Servers = healthy
 	case l.Servers <= n/2:
-		state.StallHint = "Config.Live.Servers is less than a majority, so if the size of the cluster is drawn, set Config.Live.ServersOf instead"
+		facts.StallHint = "Config.Live.Servers is less than a majority, so if the size of the cluster is drawn, set Config.Live.ServersOf instead"
 	}
 	return l.checkExempt(n)
 }

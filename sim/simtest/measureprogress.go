@@ -6,6 +6,7 @@ import (
 	"time"
 
 	guestwords "distsim/internal/guests/words"
+	"distsim/internal/plan/settings"
 	"distsim/internal/text/phrase"
 	"distsim/sim"
 	"distsim/sim/history"
@@ -40,7 +41,7 @@ func (p *measureProgress) ofNextRun() sim.Invariant {
 		for i := max(len(h)-latest, 0); i < len(h); i++ {
 			p.noteOutcome(&h[i])
 		}
-		if w.Internals().State().TriesFaults { // whose failures say nothing about the test
+		if settings.Of(w).TriesFaults { // whose failures say nothing about the test
 			exit, p.failure = "", ""
 		}
 		if w.Now() >= next {

@@ -13,9 +13,9 @@ import (
 	"distsim/faults"
 	"distsim/internal/advice"
 	"distsim/internal/guests"
-	"distsim/internal/kernel/startup"
 	"distsim/internal/plan/planfile"
 	"distsim/internal/plan/recovery"
+	"distsim/internal/plan/settings"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/simtest/internal/timescale"
@@ -29,7 +29,7 @@ func (c resolved) addProbe(w *sim.World) {
 	id := w.AddClient(c.Probe)
 	world := w.Internals()
 	world.State().Probe = uint32(id)
-	world.Name(uint32(id), cmp.Or(world.State().ProbeName, "probe"))
+	world.Name(uint32(id), cmp.Or(settings.Of(w).ProbeName, "probe"))
 }
 
 // withoutProbe is a history without the operations that stand for runs of the probe.
@@ -47,7 +47,7 @@ func (c resolved) baselines(build func(w *sim.World)) recovery.Baselines {
 		b, _ := remembered(m.store, fmt.Sprint("baseline ", length), build, func(build func(*sim.World)) (*recovery.Baseline, bool) {
 			scaled := c.scaled(m.scale)
 			scaled.FailOnExceptions = false
-			system := scaled.fixed(false, build, startup.Settings{}, scaled.stated(0))
+			system := scaled.fixed(false, build, settings.Settings{}, scaled.stated(0))
 			system.Startup = m.control.Startup
 			b := system.Learn(length, c.Hang)
 			return b, b.Ended == ""

@@ -5,7 +5,7 @@ import (
 	"strconv"
 
 	"distsim/faults"
-	"distsim/internal/kernel/startup"
+	"distsim/internal/plan/settings"
 	"distsim/internal/run"
 	"distsim/sim"
 )
@@ -25,10 +25,10 @@ func (c resolved) systemOfSize(plan faults.Plan, build func(w *sim.World)) (*run
 		m, _ := c.measured.bySize.LoadOrStore(size, &measured{})
 		c.measured = m.(*measured)
 	}
-	c.Kit = startup.Kit{}
+	c.Kit = settings.Kit{}
 	plan.Params = withoutParam(plan.Params, serversParam)
 	s, params, err := c.system(plan, func(w *sim.World) {
-		w.Internals().State().Servers = size
+		settings.Of(w).Servers = size
 		build(w)
 	})
 	return s, append(params, faults.Param{Name: serversParam, Value: strconv.Itoa(size)}), err

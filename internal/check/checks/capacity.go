@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"distsim/internal/plan/recovery"
+	"distsim/internal/plan/settings"
 	"distsim/sim"
 )
 
@@ -47,7 +48,7 @@ func (c *Checker) learnWidth(b *recovery.Baseline) bool {
 	if c.probe == 0 || !c.mayHold() || len(b.Backends()) == 0 || enough <= leastWidth {
 		return true
 	}
-	c.World.Internals().State().TriesFaults = true
+	settings.Of(c.World).TriesFaults = true
 	b.WidthLimit = enough - 1
 	var widths []int
 	for len(widths) < measurements {

@@ -8,6 +8,7 @@ import (
 	"distsim/faults"
 	"distsim/internal/guests"
 	"distsim/internal/plan/recovery"
+	"distsim/internal/plan/settings"
 	"distsim/internal/plan/sites"
 	"distsim/internal/semantics"
 	"distsim/sim"
@@ -98,7 +99,7 @@ func (c *Checker) Begin(config Config) {
 }
 
 // HasEpisodes reports whether the fault phase is a row of them: load, a few faults, and the wait until the service has recovered.
-func (c *Checker) HasEpisodes() bool { return c.baseline != nil && c.Account.Lead > 0 }
+func (c *Checker) HasEpisodes() bool { return c.baseline != nil && settings.Of(c.World).Lead > 0 }
 
 // HasProbe reports whether the run has one that passes in the baseline.
 func (c *Checker) HasProbe() bool { return c.probe != 0 && c.baseline != nil }

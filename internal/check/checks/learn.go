@@ -10,6 +10,7 @@ import (
 	"distsim/internal/evidence"
 	"distsim/internal/guests"
 	"distsim/internal/plan/recovery"
+	"distsim/internal/plan/settings"
 	"distsim/internal/text/phrase"
 	"distsim/sim"
 	"distsim/sim/history"
@@ -307,7 +308,7 @@ func (c *Checker) LearnFaults() {
 			c.learnSpinning(b, w.Now()+sim.Time(aftermath))
 		}
 	}
-	w.Internals().State().TriesFaults = true
+	settings.Of(w).TriesFaults = true
 	w.Lookahead(func() (keep bool) {
 		if c.Model.Allows("freeze") {
 			w.Guard(freeze)

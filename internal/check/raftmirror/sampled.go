@@ -8,6 +8,7 @@ import (
 
 	"distsim/internal/guests/observed"
 	"distsim/internal/kernel/role"
+	"distsim/internal/plan/settings"
 	"distsim/nodes/raft/invariant"
 	"distsim/sim"
 )
@@ -76,7 +77,7 @@ func (g *Sampled) Service(timeout time.Duration) []sim.Invariant {
 		}
 		if s.role != role.Leader && state.Printed && time.Duration(w.Now())-state.At > commitTimeouts/2*timeout {
 			const stale = "followers-commit, since a follower that is behind has not printed its state again; print it periodically"
-			if s.commit < g.commit && !slices.Contains(w.Internals().State().Unchecked, stale) {
+			if s.commit < g.commit && !slices.Contains(settings.Of(w).Unchecked, stale) {
 				g.cannotCheck(stale)
 			}
 			return sim.Replica{}, false
@@ -90,8 +91,8 @@ func (g *Sampled) Service(timeout time.Duration) []sim.Invariant {
 }
 
 func (g *Sampled) cannotCheck(lines ...string) {
-	state := g.world.Internals().State()
-	state.Unchecked = append(state.Unchecked, lines...)
+	facts := settings.Of(g.world)
+	facts.Unchecked = append(facts.Unchecked, lines...)
 }
 
 // Missing says what no state has shown, although every group that accepts writes has it; "" if there is nothing.

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"distsim/internal/guests/observed"
+	"distsim/internal/plan/settings"
 	"distsim/sim"
 )
 
@@ -52,12 +53,12 @@ func play(fields, story string) string {
 		})
 	}
 	Observe(w, w.Servers(), strings.Fields(fields))
-	w.Internals().State().Unchecked = nil
+	settings.Of(w).Unchecked = nil
 	w.RunWhile(sim.Time(time.Second), func() bool { return true })
 	for _, v := range w.Violations() {
 		results = append(results, v.Property)
 	}
-	return strings.Join(append(results, w.Internals().State().Unchecked...), ", ")
+	return strings.Join(append(results, settings.Of(w).Unchecked...), ", ")
 }
 
 func TestStories(t *testing.T) {
@@ -155,7 +156,7 @@ func TestAFollowerIsBehindOnlyIfItsStateIsCurrent(t *testing.T) {
 		if behind := len(w.Violations()) > 0; behind == printed {
 			t.Errorf("printed: %t; got %v, want a violation only if every change is observed", printed, w.Violations())
 		}
-		if lines := strings.Join(w.Internals().State().Unchecked, "; "); strings.Contains(lines, "followers-commit") != printed {
+		if lines := strings.Join(settings.Of(w).Unchecked, "; "); strings.Contains(lines, "followers-commit") != printed {
 			t.Errorf("printed: %t; not tested: %s", printed, lines)
 		}
 		w.Close()

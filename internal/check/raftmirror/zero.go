@@ -5,6 +5,7 @@ import (
 
 	"distsim/internal/guests/observed"
 	"distsim/internal/kernel/role"
+	"distsim/internal/plan/settings"
 	"distsim/sim"
 )
 
@@ -56,7 +57,7 @@ func (g *Sampled) mayCommitOwnTerm(id sim.NodeID) bool {
 }
 
 func (g *Sampled) cannotCheckOnce(line string) {
-	if !slices.Contains(g.world.Internals().State().Unchecked, line) {
+	if !slices.Contains(settings.Of(g.world).Unchecked, line) {
 		g.cannotCheck(line)
 	}
 }

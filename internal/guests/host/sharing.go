@@ -8,11 +8,10 @@ import (
 	"distsim/internal/guests/checkpoints"
 	"distsim/internal/guests/system/wire"
 	"distsim/internal/guests/tracer"
-	"distsim/internal/kernel/startup"
 	"distsim/internal/semantics"
 )
 
-// shares is what an incarnation has in common with those of other runs; see startup.Settings.BootSeed.
+// shares is what an incarnation has in common with those of other runs; see settings.Settings.BootSeed.
 type shares struct {
 	boot   bool  // it has begun before the runs part, and has yet to get a seed of its own
 	lag    int64 // of its wall clock, until its prelude ends
@@ -46,7 +45,7 @@ func (n *node) givePrelude(in *Incarnation) {
 	s := &n.account.Shared
 	in.Prelude = &tracer.Prelude{Seed: in.Seed}
 	in.Seed = rand.NewPCG(n.account.BootSeed+s.Salt<<32, uint64(in.ID)<<32|uint64(in.Number)).Uint64()
-	fast := n.account.FastRestarts == startup.AllNodes || n.account.FastRestarts == startup.OnlyClients && in.ID.IsClient()
+	fast := n.account.FastRestarts == guests.AllNodes || n.account.FastRestarts == guests.OnlyClients && in.ID.IsClient()
 	if lag := n.kernel.Now() - time.Duration(in.Number)*apart; fast && lag > 0 {
 		in.Prelude.Lag, in.Records = int64(lag), tracer.RecordShared
 		n.shares.lag, n.shares.lagged, s.Lagged = int64(lag), true, true

@@ -1,9 +1,6 @@
 package startup
 
-import (
-	"slices"
-	"time"
-)
+import "slices"
 
 // A Stage is a part of a run in which test commands of some kinds run.
 type Stage int
@@ -25,32 +22,7 @@ type Commands struct {
 
 	Stage Stage
 	Busy  bool // the stage has commands that have not ended; until then the clients are not done
-	Calm  bool // a command has asked for the end of the faults, without the rule SuspendFaults
-
-	// Suspend heals all faults, and lets none begin for some time. It must be called between steps.
-	Suspend func(time.Duration)
-
-	Scheduler Scheduler
 }
 
 // RunOn reports whether a node is one of Nodes.
 func (c *Commands) RunOn(node uint32) bool { return slices.Contains(c.Nodes, node) }
-
-// A Scheduler starts test commands.
-type Scheduler interface {
-	// AwaitsSetup reports whether a service may still signal setup_complete.
-	AwaitsSetup() bool
-
-	// Enter begins a stage.
-	Enter(Stage)
-
-	// Oldest is the command that has been due for longest. Commands.Busy must be set.
-	Oldest() Command
-}
-
-// A Command is one start of a test command.
-type Command struct {
-	Name string // with its template, as in main/first_schema
-	Node uint32
-	Due  time.Duration // in virtual time
-}

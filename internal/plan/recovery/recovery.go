@@ -77,7 +77,7 @@ const (
 	AtOthers
 )
 
-// Lead is the usual value of startup.Settings.Lead.
+// Lead is the usual value of settings.Settings.Lead.
 const Lead = 300 * time.Millisecond
 
 // LongOutage is the longest fault of an episode. It outlasts a program that gives up after five minutes, several times.

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"distsim/internal/guests"
+	"distsim/internal/plan/settings"
 	"distsim/sim"
 )
 
@@ -87,13 +88,13 @@ type awaited struct {
 // Of returns the watch of a world. The first call must precede the first connection. It returns nil if the world has no
 // runner that keeps an account of its guests.
 func Of(w *sim.World) *Watch {
-	state := w.Internals().State()
-	if state.Sites == nil && w.Internals().Decode() {
+	facts := settings.Of(w)
+	if facts.Sites == nil && w.Internals().Decode() {
 		x := &Watch{conns: map[end]*conn{}}
 		w.AddInvariant(sim.ObserveSends(x.sent))
-		state.Sites = x
+		facts.Sites = x
 	}
-	x, _ := state.Sites.(*Watch)
+	x, _ := facts.Sites.(*Watch)
 	return x
 }
 

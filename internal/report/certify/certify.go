@@ -8,8 +8,8 @@ import (
 
 	"distsim/checker"
 	"distsim/faults"
-	"distsim/internal/kernel/startup"
 	"distsim/internal/plan/near"
+	"distsim/internal/plan/settings"
 	"distsim/internal/report/cause"
 	"distsim/internal/shrink/reduce"
 )
@@ -110,7 +110,7 @@ func perturbed(p faults.Plan) func(i int) faults.Plan {
 func withOwnBoot(p faults.Plan) faults.Plan {
 	p.Params = slices.Clone(p.Params)
 	for i := range p.Params {
-		if p.Params[i].Name == startup.BootSeedParam {
+		if p.Params[i].Name == settings.BootSeedParam {
 			p.Params[i].Value = strconv.FormatUint(p.Seed, 10)
 		}
 	}

@@ -2,6 +2,7 @@ package player
 
 import (
 	"distsim/faults"
+	"distsim/internal/plan/settings"
 	"distsim/sim"
 )
 
@@ -57,7 +58,7 @@ func (j *Judge) Record(plan faults.Plan) (*Recording, Verdict) {
 
 func (r *recorder) begin(s Stage) {
 	r.world, r.limits, r.start = s.World, limitsOf(s, r.restrictions), s.World.Now()
-	s.World.Internals().State().Injected = func(entry any) {
+	settings.Of(s.World).Injected = func(entry any) {
 		e := entry.(faults.Entry)
 		r.entry = &e
 	}

@@ -8,8 +8,8 @@ import (
 
 	"distsim/checker"
 	"distsim/faults"
-	"distsim/internal/kernel/startup"
 	"distsim/internal/plan/recovery"
+	"distsim/internal/plan/settings"
 	"distsim/internal/run"
 	"distsim/internal/shrink"
 	"distsim/sim"
@@ -33,7 +33,7 @@ func mustFinish(r *run.Result, f *run.Finding, id sim.NodeID) bool {
 	if r.Guests.Locking && f.Verdict == checker.Stalled { // a holder that is ended keeps its lock, which may stall correct code too
 		return true
 	}
-	if _, reruns := r.Plan.Param(startup.LeadParam); reruns || slices.Contains(recovery.Properties, f.Property) {
+	if _, reruns := r.Plan.Param(settings.LeadParam); reruns || slices.Contains(recovery.Properties, f.Property) {
 		return true
 	}
 	if r.World == nil {

@@ -8,6 +8,7 @@ import (
 	"distsim/checker/spec"
 	"distsim/faults"
 	"distsim/internal/hunt/engine"
+	"distsim/internal/plan/settings"
 	"distsim/nodes/kv"
 	"distsim/sim"
 	"distsim/sim/history"
@@ -61,8 +62,8 @@ func AddServers(b *engine.Build, cfg kv.Config) {
 	}
 	b.World.AddInvariant(kv.Invariants()...)
 	b.World.AddInvariant(CatchUp("raft"))
-	if state := b.World.Internals().State(); b.Values.Int("nodes") == 1 {
-		state.Unchecked = append(state.Unchecked, "elections and replication, since the cluster has one server")
+	if facts := settings.Of(b.World); b.Values.Int("nodes") == 1 {
+		facts.Unchecked = append(facts.Unchecked, "elections and replication, since the cluster has one server")
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 	"distsim/internal/guests"
 	"distsim/internal/guests/oci"
 	"distsim/internal/hunt"
+	"distsim/internal/plan/settings"
 	"distsim/internal/semantics"
 	"distsim/sim"
 	"distsim/sim/guest"
@@ -67,9 +68,9 @@ func Open(ctx context.Context, p *project.Project, progress func(format string, 
 	test.Build = func(w *sim.World) {
 		build(w, p, nodes, newScheduler(w, templates, p.Check == ""))
 		jobs.serve(w)
-		state := w.Internals().State()
+		facts := settings.Of(w)
 		for _, setting := range slices.Concat(idleFaults(p, cfg.Faults, w), idleSettings(p, cfg.Faults, w)) {
-			state.Doubts.Add(doubt.New(doubt.UnusedSetting, "remove that setting, or give it a target", "the test cannot apply %s", setting))
+			facts.Doubts.Add(doubt.New(doubt.UnusedSetting, "remove that setting, or give it a target", "the test cannot apply %s", setting))
 		}
 	}
 	return test, nil
@@ -100,7 +101,7 @@ func build(w *sim.World, p *project.Project, nodes []node, commands *scheduler) 
 	for _, n := range nodes {
 		switch {
 		case n.service.Role == project.Probe:
-			world.State().ProbeName = n.label()
+			settings.Of(w).ProbeName = n.label()
 			continue
 		case n.workload != nil:
 			w.AddClient(commands.add(&n))
@@ -113,17 +114,17 @@ func build(w *sim.World, p *project.Project, nodes []node, commands *scheduler) 
 		}
 		world.Name(uint32(n.id), n.label())
 	}
-	state := world.State()
-	state.Order = orderOf(p, nodes, state.Rules)
-	if state.Rules.Has(semantics.StopSignals) {
-		state.Stops = stopsOf(nodes)
+	state, facts := world.State(), settings.Of(w)
+	facts.Order = orderOf(p, nodes, facts.Rules)
+	if facts.Rules.Has(semantics.StopSignals) {
+		facts.Stops = stopsOf(nodes)
 	}
-	if state.Rules.Has(semantics.MovesWithoutImages) {
-		state.Movable = movable(nodes)
-		state.NoMoves = slices.Contains(p.Faults, "-recreate")
+	if facts.Rules.Has(semantics.MovesWithoutImages) {
+		facts.Movable = movable(nodes)
+		facts.NoMoves = slices.Contains(p.Faults, "-recreate")
 	}
 	state.Held = slices.Clone(state.Commands.Nodes)
-	for _, s := range state.Order {
+	for _, s := range facts.Order {
 		if len(s.Needs) > 0 {
 			state.Held = slices.Concat(state.Held, s.Servers)
 		}

@@ -6,6 +6,7 @@ import (
 
 	"distsim/cmd/simctl/internal/compose/project"
 	"distsim/faults"
+	"distsim/internal/plan/settings"
 	"distsim/sim"
 )
 
@@ -26,7 +27,7 @@ func unmetNeed(kind faults.Kind, m faults.Model, w *sim.World) string {
 	servers := unprotected(m, w.Servers())
 	switch kind {
 	case "recreate":
-		moves := func(id sim.NodeID) bool { return slices.Contains(w.Internals().State().Movable, uint32(id)) }
+		moves := func(id sim.NodeID) bool { return slices.Contains(settings.Of(w).Movable, uint32(id)) }
 		hasImage := func(id sim.NodeID) bool { return w.Internals().Guest(uint32(id)).HasImage() }
 		if !slices.ContainsFunc(servers, moves) && !slices.ContainsFunc(servers, hasImage) {
 			return "needs an unprotected server with an image or without an ipv4_address"

@@ -11,6 +11,7 @@ import (
 	"distsim/faults"
 	"distsim/internal/doubt"
 	"distsim/internal/plan/matrix"
+	"distsim/internal/plan/settings"
 	"distsim/sim"
 )
 
@@ -44,7 +45,7 @@ func TestEachListedFaultIsCountedOrNamed(t *testing.T) {
 		tallies := installed.Tally(model, nil)
 		for _, kind := range kinds {
 			counted := slices.ContainsFunc(tallies, func(x faults.Tally) bool { return string(x.Kind) == kind })
-			named := slices.ContainsFunc(w.Internals().State().Doubts, func(d doubt.Doubt) bool { return strings.Contains(d.Text, "apply "+kind+" in ") })
+			named := slices.ContainsFunc(settings.Of(w).Doubts, func(d doubt.Doubt) bool { return strings.Contains(d.Text, "apply "+kind+" in ") })
 			if !counted && !named || counted && named && model.Protected == nil {
 				t.Errorf("with the keys %q, %s is counted: %v, and named: %v", keys, kind, counted, named)
 			}
@@ -60,7 +61,7 @@ func TestSettingsThatCannotApplyAreNamed(t *testing.T) {
 		{"file_system: xfs", "", ""},
 	} {
 		_, w := builtWith(t, c.settings, c.keys)
-		got := w.Internals().State().Doubts
+		got := settings.Of(w).Doubts
 		if got.Has(doubt.UnusedSetting) != (c.want != "") || !strings.Contains(fmt.Sprint(got), c.want) {
 			t.Errorf("%s: got %v, want %q", c.settings, got, c.want)
 		}

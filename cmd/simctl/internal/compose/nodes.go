@@ -10,7 +10,7 @@ import (
 
 	"distsim/cmd/simctl/internal/compose/project"
 	"distsim/internal/guests/container"
-	"distsim/internal/kernel/startup"
+	"distsim/internal/plan/settings"
 	"distsim/sim"
 	"distsim/sim/guest"
 )
@@ -150,17 +150,17 @@ func publishedPorts(s *project.Service, nodes []node) (all []container.Port) {
 }
 
 // stopsOf has the signal and the grace period of each server and client.
-func stopsOf(nodes []node) map[uint32]startup.Stop {
+func stopsOf(nodes []node) map[uint32]settings.Stop {
 	const defaultGrace = 10 * time.Second
-	stops := map[uint32]startup.Stop{}
+	stops := map[uint32]settings.Stop{}
 	for _, n := range nodes {
 		signal := container.SIGTERM
 		if n.service.Image == project.Postgres {
 			signal = container.SIGINT // the STOPSIGNAL of its image
 		}
-		settings := n.service.Since3
-		signal = cmp.Or(settings.StopSignal, signal)
-		stops[uint32(n.id)] = startup.Stop{Signal: signal, Name: container.SignalName(signal), Grace: cmp.Or(settings.StopGrace, defaultGrace)}
+		own := n.service.Since3
+		signal = cmp.Or(own.StopSignal, signal)
+		stops[uint32(n.id)] = settings.Stop{Signal: signal, Name: container.SignalName(signal), Grace: cmp.Or(own.StopGrace, defaultGrace)}
 	}
 	return stops
 }

@@ -5,13 +5,13 @@ import (
 	"time"
 
 	"distsim/cmd/simctl/internal/compose/project"
-	"distsim/internal/kernel/startup"
+	"distsim/internal/plan/settings"
 	"distsim/internal/semantics"
 )
 
 // orderOf is the setup phase of a project, with an entry for each service; nil if none waits for another.
-func orderOf(p *project.Project, nodes []node, rules semantics.Rules) []startup.Service {
-	order := make([]startup.Service, len(p.Services))
+func orderOf(p *project.Project, nodes []node, rules semantics.Rules) []settings.Service {
+	order := make([]settings.Service, len(p.Services))
 	waits := false
 	for i := range p.Services {
 		s := &p.Services[i]
@@ -37,8 +37,8 @@ func orderOf(p *project.Project, nodes []node, rules semantics.Rules) []startup.
 const healthPause = 10 * time.Second
 
 // turnOf is the entry of a service, without its nodes.
-func turnOf(p *project.Project, s *project.Service, rules semantics.Rules) startup.Service {
-	turn := startup.Service{Name: s.Name, Needs: needsOf(p, s, rules)}
+func turnOf(p *project.Project, s *project.Service, rules semantics.Rules) settings.Service {
+	turn := settings.Service{Name: s.Name, Needs: needsOf(p, s, rules)}
 	if !s.Restart {
 		turn.Attempts = 1
 	}
@@ -53,12 +53,12 @@ func turnOf(p *project.Project, s *project.Service, rules semantics.Rules) start
 
 // needsOf are the dependencies of a service. An installed server is awaited until it is ready, whatever the condition:
 // on a real machine it starts faster than an interpreter.
-func needsOf(p *project.Project, s *project.Service, rules semantics.Rules) (needs []startup.Need) {
+func needsOf(p *project.Project, s *project.Service, rules semantics.Rules) (needs []settings.Need) {
 	for _, d := range s.DependsOn {
 		i := slices.IndexFunc(p.Services, func(other project.Service) bool { return other.Name == d.Service })
 		healthy, installed := d.Condition == project.Healthy, p.Services[i].Image != ""
 		checked := healthy && installed && p.Services[i].Health != nil && rules.Has(semantics.InstalledHealthChecks)
-		needs = append(needs, startup.Need{Service: i, Healthy: healthy || installed, Checked: checked})
+		needs = append(needs, settings.Need{Service: i, Healthy: healthy || installed, Checked: checked})
 	}
 	return needs
 }

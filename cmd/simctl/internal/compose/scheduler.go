@@ -15,6 +15,7 @@ import (
 	"distsim/internal/guests/container"
 	"distsim/internal/guests/guesttrace"
 	"distsim/internal/kernel/startup"
+	"distsim/internal/plan/settings"
 	"distsim/sim"
 )
 
@@ -24,10 +25,11 @@ const headStart = sim.Time(time.Second)
 // calmPoll is how often suspend-faults.sh looks whether it may return.
 const calmPoll = 100 * time.Millisecond
 
-// A scheduler starts the test commands of one run. It implements startup.Scheduler.
+// A scheduler starts the test commands of one run. It implements settings.Scheduler.
 type scheduler struct {
 	w        *sim.World
 	state    *startup.Commands
+	facts    *settings.Facts
 	line     timeline
 	recorded bool // the commands are operations
 	runners  []*runner
@@ -63,8 +65,8 @@ func newScheduler(w *sim.World, templates []template, recorded bool) *scheduler 
 	if len(templates) == 0 {
 		return nil
 	}
-	s := &scheduler{w: w, state: &w.Internals().State().Commands, line: timelineOf(templates, w.Seed()), recorded: recorded}
-	s.state.Scheduler = s
+	s := &scheduler{w: w, state: &w.Internals().State().Commands, facts: settings.Of(w), line: timelineOf(templates, w.Seed()), recorded: recorded}
+	s.facts.Scheduler = s
 	return s
 }
 
@@ -119,9 +121,9 @@ func (s *scheduler) noteSilence() {
 		"%v has a command of its own, so its test commands waited for setup_complete, which no service signalled", r.node.id))
 }
 
-func (s *scheduler) Oldest() startup.Command {
+func (s *scheduler) Oldest() settings.Command {
 	j := slices.MinFunc(s.jobs, func(a, b *job) int { return cmp.Compare(a.due, b.due) })
-	return startup.Command{Name: j.name, Node: uint32(j.runner.node.id), Due: time.Duration(j.due)}
+	return settings.Command{Name: j.name, Node: uint32(j.runner.node.id), Due: time.Duration(j.due)}
 }
 
 func (s *scheduler) begin(steps []step) {
@@ -231,9 +233,9 @@ func (r *runner) Report(text string) {
 	}
 	i := slices.IndexFunc(r.jobs, func(j *job) bool { return j.id == id })
 	switch {
-	case what == "calm" && r.state.Stage == startup.Driving && !r.state.Calm:
+	case what == "calm" && r.state.Stage == startup.Driving && !r.facts.Calm:
 		r.shell.Log("distsim: ANTITHESIS_STOP_FAULTS ends the fault phase")
-		r.state.Calm = true
+		r.facts.Calm = true
 	case what == "begin" && i >= 0:
 		r.began(r.jobs[i])
 	case what == "end" && i >= 0:
@@ -261,12 +263,12 @@ func (r *runner) suspendFaults(seconds string) {
 
 // suspendAfterStops heals the faults. Their pause counts from when no service is in its grace period, and the script returns.
 func (r *runner) suspendAfterStops(d time.Duration) {
-	r.state.Suspend(d)
+	r.facts.Suspend(d)
 	if !slices.ContainsFunc(r.w.Internals().Guests(), func(m *guests.Machine) bool { return m.Overstays }) {
 		r.shell.Input("calm")
 		return
 	}
-	r.state.Suspend(d + 2*calmPoll) // the next look of the scheduler, and then that of the script
+	r.facts.Suspend(d + 2*calmPoll) // the next look of the scheduler, and then that of the script
 	r.w.After(sim.Time(calmPoll), func(*sim.World) { r.suspendAfterStops(d) })
 }
 

@@ -72,7 +72,7 @@ func TestSweepListsOfTheGateNameTheCorpus(t *testing.T) {
 		}
 	}
 	missing := slices.Clone(thorough)
-	for _, x := range settings {
+	for _, x := range allSettings {
 		missing = append(missing, x.inGate+" with "+x.name)
 	}
 	for _, s := range corpus(t) {

@@ -23,8 +23,8 @@ import (
 	"distsim/internal/guests/checkpoints"
 	"distsim/internal/hunt"
 	"distsim/internal/hunt/engine"
-	"distsim/internal/kernel/startup"
 	"distsim/internal/plan/planfile"
+	"distsim/internal/plan/settings"
 	"distsim/internal/report/analysis"
 	"distsim/internal/report/cause"
 	"distsim/internal/report/triage"
@@ -147,7 +147,7 @@ func TestSweepTheCacheOfBootsChangesNoRun(t *testing.T) {
 			for seed := from; seed <= to; seed++ {
 				plan := seeded(seed)
 				plan.Params = []faults.Param{
-					{Name: startup.BootSeedParam, Value: "1"}, {Name: startup.WarmUpParam, Value: "20ms"},
+					{Name: settings.BootSeedParam, Value: "1"}, {Name: settings.WarmUpParam, Value: "20ms"},
 				}
 				cached := mustRun(t, test, plan) // the run that measures has recorded its boot
 				plain, err := test.Run(saved(t, cause.Recorded(cached)), run.Options{Shortcuts: run.Shortcuts{Uncached: true}})
@@ -177,7 +177,7 @@ func TestSweepASeedDoesNotDependOnOthers(t *testing.T) {
 func requireIndependentSeeds(t *testing.T, s subject, bugs ...string) {
 	hash := func(test hunt.Test, seed int) uint64 {
 		plan := seeded(seed)
-		plan.Params = []faults.Param{{Name: startup.BootSeedParam, Value: "1"}}
+		plan.Params = []faults.Param{{Name: settings.BootSeedParam, Value: "1"}}
 		r, err := test.Run(plan, run.Options{})
 		mayMissTheBug := len(bugs) > 0 && seed > 2 // its faults are random
 		if err != nil || !mayMissTheBug && (len(r.Findings) > 0) != (len(bugs) > 0) {
@@ -363,7 +363,7 @@ func TestSweepKeptRecordsNameTheSameCause(t *testing.T) {
 	sweep.Only(t)
 	s := subject{audience: advice.Compose, define: projectIn("smoke")}
 	test, plan := s.open(t, "gives-up"), seeded(1)
-	plan.Params = []faults.Param{{Name: startup.BootSeedParam, Value: "1"}}
+	plan.Params = []faults.Param{{Name: settings.BootSeedParam, Value: "1"}}
 	failed := mustRun(t, test, plan)
 	again, err := test.Run(saved(t, cause.Recorded(failed)), run.Options{Records: true})
 	if err != nil {

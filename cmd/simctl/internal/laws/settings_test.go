@@ -18,7 +18,7 @@ type setting struct {
 
 var standard = setting{"standard", "", func(c simtest.Config) simtest.Config { return c }}
 
-var settings = []setting{
+var allSettings = []setting{
 	{"timed", "workload", func(c simtest.Config) simtest.Config {
 		c.Faults.Scenes, c.Faults.Patterns = false, false
 		return c
@@ -49,5 +49,5 @@ func withDiskErrors(c simtest.Config) simtest.Config {
 
 // tolerated lists the settings that a service must survive.
 func (s *subject) tolerated() []setting {
-	return slices.DeleteFunc(slices.Clone(settings), func(x setting) bool { return slices.Contains(s.Intolerant, x.name) })
+	return slices.DeleteFunc(slices.Clone(allSettings), func(x setting) bool { return slices.Contains(s.Intolerant, x.name) })
 }

@@ -19,8 +19,9 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/dev/testlevel"
+	"distsim/internal/guests"
 	"distsim/internal/guests/checkpoints"
-	"distsim/internal/kernel/startup"
+	"distsim/internal/plan/settings"
 	simrun "distsim/internal/run"
 	"distsim/internal/semantics"
 	"distsim/sim"
@@ -43,7 +44,7 @@ func cachedFiles(c *checkpoints.Cache, suffix string) []string {
 type cachedRun struct {
 	node      func() sim.Node
 	seed      uint64
-	sharing   startup.Settings
+	sharing   settings.Settings
 	semantics int    // 0: the current ones
 	probe     func() // is called after a second
 }
@@ -72,7 +73,7 @@ func (c cachedRun) run(t *testing.T) (r *simrun.Result, logs []string) {
 	return r, logs
 }
 
-var cached = startup.Settings{Cached: true}
+var cached = settings.Settings{Cached: true}
 
 func supervised(p guest.Program, args ...string) func() sim.Node {
 	p.Restart = time.Hour
@@ -246,7 +247,7 @@ func TestSeedsOfOneBootDifferOnceTheyHaveParted(t *testing.T) {
 	node := shell(t, "random() { od -An -N8 -tx8 /dev/urandom; }; random; sleep 0.7; touch f; sync f; random; sleep 9")
 	version := semantics.IndependentRestarts.Before()
 	of := func(boot, seed uint64) []string {
-		_, logs := cachedRun{node: node, seed: seed, semantics: version, sharing: startup.Settings{BootSeed: boot}}.run(t)
+		_, logs := cachedRun{node: node, seed: seed, semantics: version, sharing: settings.Settings{BootSeed: boot}}.run(t)
 		if distinct := slices.Compact(slices.Sorted(slices.Values(logs))); len(distinct) != 6 {
 			t.Fatalf("three boots print %q, want six different numbers", logs)
 		}
@@ -269,8 +270,8 @@ func TestSeedsOfOneBootDifferOnceTheyHaveParted(t *testing.T) {
 
 func TestAWrongClockFailsNoRun(t *testing.T) {
 	const script = "old=$(cat f 2>/dev/null || echo 0); now=$(date +%s); echo $now; sleep 1; sync /etc/hosts; date +%s >f; "
-	fast := startup.Settings{BootSeed: 1, FastRestarts: startup.AllNodes}
-	_, exact := cachedRun{node: shell(t, script+"sleep 9"), sharing: startup.Settings{BootSeed: 1}}.run(t)
+	fast := settings.Settings{BootSeed: 1, FastRestarts: guests.AllNodes}
+	_, exact := cachedRun{node: shell(t, script+"sleep 9"), sharing: settings.Settings{BootSeed: 1}}.run(t)
 	_, lagged := cachedRun{node: shell(t, script+"sleep 9"), sharing: fast}.run(t)
 	if exact[1] == exact[0] || lagged[1] != lagged[0] {
 		t.Fatalf("the boots read the times %q, and with fast restarts %q", exact, lagged)

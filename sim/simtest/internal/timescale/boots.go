@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	hold "distsim/internal/kernel/startup"
+	"distsim/internal/plan/settings"
 	"distsim/sim"
 )
 
@@ -15,7 +15,7 @@ import (
 const bootsParam = "boots"
 
 // formatBoots is the value of the parameter, such as "n1=20 n2=3".
-func formatBoots(b hold.Boots) string {
+func formatBoots(b settings.Boots) string {
 	var words []string
 	for _, id := range slices.Sorted(maps.Keys(b)) {
 		words = append(words, fmt.Sprintf("%v=%d", sim.NodeID(id), b[id]))
@@ -23,10 +23,10 @@ func formatBoots(b hold.Boots) string {
 	return strings.Join(words, " ")
 }
 
-func parseBoots(text string) (hold.Boots, error) {
+func parseBoots(text string) (settings.Boots, error) {
 	invalid := fmt.Errorf(`the plan's parameter %s is %q; it must give nodes, each once, with numbers of restarts from 1 to %d, such as "n1=20 n2=3"`,
-		bootsParam, text, hold.WholeBudget)
-	b := hold.Boots{}
+		bootsParam, text, settings.WholeBudget)
+	b := settings.Boots{}
 	for word := range strings.FieldsSeq(text) {
 		node, number, _ := strings.Cut(word, "=")
 		id, err := sim.ParseNodeID(node)
@@ -34,7 +34,7 @@ func parseBoots(text string) (hold.Boots, error) {
 			return nil, invalid
 		}
 		restarts, err := strconv.Atoi(number)
-		if err != nil || restarts < 1 || restarts > hold.WholeBudget {
+		if err != nil || restarts < 1 || restarts > settings.WholeBudget {
 			return nil, invalid
 		}
 		b[uint32(id)] = restarts

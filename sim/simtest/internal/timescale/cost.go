@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"distsim/internal/guests"
-	hold "distsim/internal/kernel/startup"
 	"distsim/internal/plan/schedule"
+	"distsim/internal/plan/settings"
 	"distsim/internal/run"
 	"distsim/sim"
 )
@@ -136,11 +136,11 @@ func (c Cost) long() time.Duration {
 
 // Age shortens that of a recipe to one that the test can afford, or to 0.
 func (c Cost) Age(wanted time.Duration) time.Duration {
-	if wanted == 0 || len(c.OneBoot) == 0 || c.longestIdle() < hold.LeastAge {
+	if wanted == 0 || len(c.OneBoot) == 0 || c.longestIdle() < settings.LeastAge {
 		return 0
 	}
 	affordable := c.idleTime(max(c.usual(), leastIdleWork))
-	longest := hold.LeastAge
+	longest := settings.LeastAge
 	for _, age := range schedule.Ages {
 		if age <= min(wanted, affordable) {
 			longest = age
@@ -162,7 +162,7 @@ func (c Cost) HasCostlyEpisodes() bool {
 }
 
 // Boots is the budget of a seed with an age, for the guests that may restart.
-func (c Cost) Boots(age time.Duration, mayRestart func(sim.NodeID) bool) (budget hold.Boots) {
+func (c Cost) Boots(age time.Duration, mayRestart func(sim.NodeID) bool) (budget settings.Boots) {
 	work := c.usual() * 5 / 4
 	work -= min(c.Idle*uint64(age/time.Second), work/2)
 	work = max(work, leastBootWork)
@@ -171,7 +171,7 @@ func (c Cost) Boots(age time.Duration, mayRestart func(sim.NodeID) bool) (budget
 			continue
 		}
 		if budget == nil {
-			budget = hold.Boots{}
+			budget = settings.Boots{}
 		}
 		restarts := time.Duration(max(work/max(c.OneBoot[id], guests.BootWork), leastRestarts))
 		budget[uint32(id)] = int(rounded(restarts*time.Microsecond) / time.Microsecond)

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"distsim/faults"
-	hold "distsim/internal/kernel/startup"
 	"distsim/internal/plan/schedule"
+	"distsim/internal/plan/settings"
 	"distsim/sim"
 )
 
@@ -50,7 +50,7 @@ func TestBudgetLeavesOutTheInstallation(t *testing.T) {
 
 func TestParametersOfTheBudget(t *testing.T) {
 	want := Scale{Latency: time.Millisecond, Timeout: time.Second, Chaos: time.Minute}
-	want.Age, want.Boots = time.Hour, hold.Boots{uint32(sim.Server(2)): 3, uint32(sim.Client(1)): 20}
+	want.Age, want.Boots = time.Hour, settings.Boots{uint32(sim.Server(2)): 3, uint32(sim.Client(1)): 20}
 	want.LastPartition = true
 	if got, err := Of(want.List(), nil); err != nil || fmt.Sprint(got) != fmt.Sprint(want) {
 		t.Errorf("%v is read as %v (%v)", want.List(), got, err)

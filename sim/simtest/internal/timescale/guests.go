@@ -8,6 +8,7 @@ import (
 	"distsim/faults"
 	"distsim/internal/guests"
 	"distsim/internal/plan/recovery"
+	"distsim/internal/plan/settings"
 	"distsim/internal/run"
 	"distsim/sim"
 	"distsim/sim/history"
@@ -82,7 +83,7 @@ func measureGuests(test Test) (_ Scale, control Control) {
 			control.WatchedFor = late.watchedFor
 		}
 		control.Startup, control.Messages, control.Cost = startup, messages.rounded(), cost
-		if startup != nil && r.World.Internals().State().Commands.Scheduler != nil {
+		if startup != nil && settings.Of(r.World).Scheduler != nil {
 			control.Awaited = append(Awaited{}, startup.Servers...)
 		} else {
 			control.WarmUp = warmUpOf(r)
@@ -96,7 +97,7 @@ func measureGuests(test Test) (_ Scale, control Control) {
 		if first := firstSuccess(r.Operations); first != nil {
 			answered = first.ReturnedAt
 		}
-		if test.Setup != nil || len(r.World.Internals().State().Order) > 0 {
+		if test.Setup != nil || len(settings.Of(r.World).Order) > 0 {
 			answered -= time.Duration(r.Plan.Start)
 		}
 		s.Timeout = rounded(min(max(answered, leastTimeout), mostTimeout))

@@ -5,6 +5,7 @@ import (
 
 	"distsim/internal/guests"
 	"distsim/internal/plan/leading"
+	"distsim/internal/plan/settings"
 	"distsim/sim"
 )
 
@@ -43,7 +44,7 @@ func (l *leadership) isLed() bool { return len(l.groups.Members()) > 0 }
 // isElected reports whether three servers or more seem to elect their leader. Unless the test or a role says so, the sign is a replica that
 // sends two others heartbeats, or has requests both to and from them. A gateway does neither.
 func (l *leadership) isElected(w *sim.World, replicas bool) bool {
-	if w.Internals().State().Elects {
+	if settings.Of(w).Elects {
 		return w.ServerCount() >= 3
 	}
 	isPeer := func(from, to sim.NodeID) bool {

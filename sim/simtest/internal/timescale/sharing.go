@@ -8,8 +8,8 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/guests"
-	hold "distsim/internal/kernel/startup"
 	"distsim/internal/plan/schedule"
+	"distsim/internal/plan/settings"
 	"distsim/internal/run"
 	"distsim/sim"
 	"distsim/sim/history"
@@ -72,14 +72,14 @@ func warmUpOf(r *run.Result) time.Duration {
 }
 
 func (s *Scale) setSharing(p faults.Param) (err error) {
-	if p.Name == hold.BootSeedParam {
+	if p.Name == settings.BootSeedParam {
 		if s.BootSeed, err = strconv.ParseUint(p.Value, 10, 64); err != nil {
 			return fmt.Errorf("the plan's parameter %s is %q; it must be a whole number, as a seed is", p.Name, p.Value)
 		}
 		return nil
 	}
-	if s.FastRestarts = p.Value; p.Value != hold.AllNodes && p.Value != hold.OnlyClients {
-		return fmt.Errorf("the plan's parameter %s is %q; it must be %s or %s", p.Name, p.Value, hold.AllNodes, hold.OnlyClients)
+	if s.FastRestarts = p.Value; p.Value != guests.AllNodes && p.Value != guests.OnlyClients {
+		return fmt.Errorf("the plan's parameter %s is %q; it must be %s or %s", p.Name, p.Value, guests.AllNodes, guests.OnlyClients)
 	}
 	return nil
 }

@@ -10,7 +10,7 @@ import (
 	"distsim/checker"
 	"distsim/faults"
 	"distsim/internal/hunt/survey"
-	hold "distsim/internal/kernel/startup"
+	"distsim/internal/plan/settings"
 	"distsim/internal/run"
 	"distsim/sim"
 )
@@ -27,7 +27,7 @@ type Scale struct {
 
 	SyncTime time.Duration // of every sync, in a seed with fast disks; 0: it follows from Latency
 
-	hold.Settings // LateWork is a part of Chaos
+	settings.Settings // LateWork is a part of Chaos
 
 	Awaited Awaited // only for test commands; nil: a run finds them itself
 }
@@ -69,8 +69,8 @@ type field struct {
 
 func (s *Scale) fields() []field {
 	return []field{{"latency", &s.Latency}, {"timeout", &s.Timeout}, {"fault_phase", &s.Chaos}, {"recovery_phase", &s.Quiet}, {"long_fault", &s.Long}, {WatchParam, &s.Watch},
-		{hold.AgeParam, &s.Age}, {"late_work", &s.LateWork}, {"client_work", &s.ClientWork},
-		{hold.LeadParam, &s.Lead}, {hold.LateParam, &s.LateAfter}, {hold.WarmUpParam, &s.WarmUp}, {"sync", &s.SyncTime}}
+		{settings.AgeParam, &s.Age}, {"late_work", &s.LateWork}, {"client_work", &s.ClientWork},
+		{settings.LeadParam, &s.Lead}, {settings.LateParam, &s.LateAfter}, {settings.WarmUpParam, &s.WarmUp}, {"sync", &s.SyncTime}}
 }
 
 // List is the scale as the parameters of a plan.
@@ -88,19 +88,19 @@ func (s Scale) List() []faults.Param {
 		params = append(params, faults.Param{Name: awaitedParam, Value: s.Awaited.String()})
 	}
 	if s.BootSeed != 0 {
-		params = append(params, faults.Param{Name: hold.BootSeedParam, Value: strconv.FormatUint(s.BootSeed, 10)})
+		params = append(params, faults.Param{Name: settings.BootSeedParam, Value: strconv.FormatUint(s.BootSeed, 10)})
 	}
 	if s.FastRestarts != "" {
-		params = append(params, faults.Param{Name: hold.FastRestartsParam, Value: s.FastRestarts})
+		params = append(params, faults.Param{Name: settings.FastRestartsParam, Value: s.FastRestarts})
 	}
 	if s.Exceptions {
-		params = append(params, faults.Param{Name: hold.ExceptionsParam, Value: hold.Fail})
+		params = append(params, faults.Param{Name: settings.ExceptionsParam, Value: settings.Fail})
 	}
 	if s.LastPartition {
-		params = append(params, faults.Param{Name: hold.LivenessParam, Value: hold.LastPartition})
+		params = append(params, faults.Param{Name: settings.LivenessParam, Value: settings.LastPartition})
 	}
 	if s.Unfinished {
-		params = append(params, faults.Param{Name: hold.ClientsParam, Value: hold.Unfinished})
+		params = append(params, faults.Param{Name: settings.ClientsParam, Value: settings.Unfinished})
 	}
 	return params
 }
@@ -117,16 +117,16 @@ func (s *Scale) set(p faults.Param) (err error) {
 	case bootsParam:
 		s.Boots, err = parseBoots(p.Value)
 		return err
-	case hold.ExceptionsParam:
+	case settings.ExceptionsParam:
 		s.Exceptions = true
-		return expect(p, hold.Fail)
-	case hold.LivenessParam:
+		return expect(p, settings.Fail)
+	case settings.LivenessParam:
 		s.LastPartition = true
-		return expect(p, hold.LastPartition)
-	case hold.ClientsParam:
+		return expect(p, settings.LastPartition)
+	case settings.ClientsParam:
 		s.Unfinished = true
-		return expect(p, hold.Unfinished)
-	case hold.BootSeedParam, hold.FastRestartsParam:
+		return expect(p, settings.Unfinished)
+	case settings.BootSeedParam, settings.FastRestartsParam:
 		return s.setSharing(p)
 	case awaitedParam:
 		s.Awaited, err = parseAwaited(p.Value)

@@ -3,6 +3,7 @@ package timescale
 import (
 	"time"
 
+	"distsim/internal/plan/settings"
 	"distsim/internal/run"
 	"distsim/sim"
 )
@@ -30,7 +31,7 @@ func (s Scale) withWorkload(test Test, r *run.Result) Scale {
 		if !hasGuests && len(r.Operations) >= manyOperations {
 			s.ClientWork = roundedUp(time.Duration(r.Phases[0].To - r.Phases[0].From))
 		}
-	case hasGuests && (r.Limited || r.World.Internals().State().Commands.Scheduler != nil): // test commands end with the faults
+	case hasGuests && (r.Limited || settings.Of(r.World).Scheduler != nil): // test commands end with the faults
 	case r.Limited:
 		s.Unfinished = true
 	default:

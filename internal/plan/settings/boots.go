@@ -1,4 +1,4 @@
-package startup
+package settings
 
 // WholeBudget is what the restarts of a run may cost together.
 const WholeBudget = 1_000_000

@@ -1,9 +1,10 @@
-package startup
+package settings
 
 import (
 	"time"
 
 	"distsim/internal/advice"
+	"distsim/internal/guests"
 	"distsim/internal/plan/schedule"
 	"distsim/internal/semantics"
 )
@@ -55,11 +56,22 @@ type Settings struct {
 
 	// These are shortcuts that programs can observe. Only released plans have them, and a failure must also show without them.
 	LateAfter    time.Duration // after how much of a long outage the timers of servers may fire late; 0: never
-	FastRestarts string        // which nodes restart with the clocks of the run's start: AllNodes, OnlyClients or ""
+	FastRestarts string        // which nodes restart with the clocks of the run's start: guests.AllNodes, guests.OnlyClients or ""
 }
 
-// The values of FastRestarts. Probes and audits count as clients.
-const AllNodes, OnlyClients = "all", "clients"
+// OfGuests returns the settings that guests and their disks read.
+func (s *Settings) OfGuests() guests.Settings {
+	return guests.Settings{
+		Rules: s.Rules, Audience: s.Audience, MountsHandlers: s.MountsHandlers,
+		BootSeed: s.BootSeed, Cached: s.Cached, FastRestarts: s.FastRestarts,
+	}
+}
+
+// LeastAge is the shortest that a seed has. It outlasts a timer of a minute.
+const LeastAge = 65 * time.Second
+
+// Aged says whether a plan has an age.
+type Aged bool
 
 // The names of settings in plans.
 const (
