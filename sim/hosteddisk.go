@@ -157,8 +157,8 @@ func (w *World) crashVolume(m *machine, model CrashModel, done uint64) {
 		}
 	}
 	if w.trace.keep {
-		for _, words := range v.Erased() {
-			w.trace.Erased = append(w.trace.Erased, Erased{w.cause, m.disk.inOwnWords(words)})
+		for _, words := range v.Erased(m.disk.calls()) {
+			w.trace.Erased = append(w.trace.Erased, Erased{w.cause, words})
 		}
 	}
 	v.PowerOff()

@@ -1,13 +1,9 @@
 package sim
 
-import (
-	"strings"
-
-	"distsim/internal/kernel/volume"
-)
+import "distsim/internal/kernel/volume"
 
 // With a named file system, a handler's files are on a volume, as those of a guest are. The flat files then only
-// cache what the process sees, and their journal has only ghosts.
+// cache what the process sees. Their journal has only the writes that a pause has postponed; see ghosts.go.
 
 // mountFiles gives a handler's disk a volume before its first file, if the run asks for that.
 func (e *Env) mountFiles() {
@@ -82,10 +78,10 @@ func (d *disk) onVolume(s syncScope, now Time) syncScope {
 	return syncScope{hosted: d.volume.Sync(number, false)}
 }
 
-// inOwnWords names the calls of a handler in a volume's description of a loss.
-func (d *disk) inOwnWords(loss string) string {
-	if !d.mounted() {
-		return loss
+// calls are the names that a description of a loss uses for the syncs of this disk's node.
+func (d *disk) calls() volume.Calls {
+	if d.mounted() {
+		return volume.HandlerCalls
 	}
-	return strings.NewReplacer("no fsync of its directory", "no env.SyncDir", "its directory's fsync", "its env.SyncDir", " fsync ", " Sync ").Replace(loss)
+	return volume.GuestCalls
 }

@@ -61,7 +61,7 @@ func (r *rig) crash(model uint64) string {
 }
 
 func (r *rig) powerOff() string {
-	erased := strings.Join(r.Erased(), "; ")
+	erased := strings.Join(r.Erased(GuestCalls), "; ")
 	r.PowerOff()
 	r.Mount(Options{Strict: r.strict, SafeAppend: r.safeAppend})
 	return erased

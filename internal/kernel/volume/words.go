@@ -41,7 +41,7 @@ func count(n int, noun string) string {
 }
 
 // Erased describes what a crash takes, in the order of the journal. Call it before PowerOff.
-func (v *Volume) Erased() []string {
+func (v *Volume) Erased(calls Calls) []string {
 	var firsts []*Change
 	changes := map[*inode]int{} // of content; negative: the whole file is lost
 	for _, c := range v.journal {
@@ -63,7 +63,7 @@ func (v *Volume) Erased() []string {
 	}
 	words := make([]string, len(firsts))
 	for i, c := range firsts {
-		words[i] = v.loss(c, changes[c.file]) + ": " + c.whyUnsynced()
+		words[i] = v.loss(c, changes[c.file]) + ": " + c.whyUnsynced(calls)
 		if v.system != guests.Unnamed {
 			words[i] += " [possible on " + strings.Join(v.possibleOn(c), ", ") + v.writebackNote(c) + "]"
 		}
@@ -153,20 +153,30 @@ func (c *content) ranges() string {
 	return "bytes " + list[0]
 }
 
-func (c *Change) whyUnsynced() string {
-	call := "fsync"
-	if c.ofName() {
-		call = "directory's fsync"
-	}
+// Calls are the names that a program has for its syncs.
+type Calls struct {
+	Sync, SyncDir string
+	ItsSyncDir    string // after "its"
+}
+
+// The calls of guests and of handlers.
+var (
+	GuestCalls   = Calls{Sync: "fsync", SyncDir: "fsync of its directory", ItsSyncDir: "directory's fsync"}
+	HandlerCalls = Calls{Sync: "Sync", SyncDir: "env.SyncDir", ItsSyncDir: "env.SyncDir"}
+)
+
+func (c *Change) whyUnsynced(calls Calls) string {
 	switch {
+	case c.sync == never && c.ofName():
+		return "its " + calls.ItsSyncDir + " had failed or had no effect"
 	case c.sync == never:
-		return "its " + call + " had failed or had no effect"
+		return "its " + calls.Sync + " had failed or had no effect"
 	case c.sync != 0 && c.carried:
-		return "only the fsync of another file would have saved it, and that had not finished"
+		return "only the " + calls.Sync + " of another file would have saved it, and that had not finished"
 	case c.sync != 0:
-		return "its fsync had not finished"
+		return "its " + calls.Sync + " had not finished"
 	case c.ofName():
-		return "no fsync of its directory followed"
+		return "no " + calls.SyncDir + " followed"
 	}
-	return "no fsync followed"
+	return "no " + calls.Sync + " followed"
 }
