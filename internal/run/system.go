@@ -8,10 +8,9 @@ import (
 	"distsim/internal/check/lookahead"
 	"distsim/internal/check/witness"
 	"distsim/internal/doubt"
-	"distsim/internal/evidence"
-	"distsim/internal/kernel/startup"
 	"distsim/internal/plan/matrix"
 	"distsim/internal/plan/recovery"
+	"distsim/internal/plan/settings"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
@@ -97,7 +96,7 @@ type System struct {
 	NoDeadline bool
 
 	// These are not part of the API.
-	Settings   startup.Settings
+	Settings   settings.Settings
 	Own        bool       // a test has built it from its own nodes and properties, so each of those is meant to be exercised
 	Doubts     doubt.List // about its settings, for every run
 	Recovery   recovery.Checks
@@ -212,7 +211,7 @@ type Options struct {
 	// of what it has cost so far. So it may fail where a whole run passes.
 	Brief bool
 
-	Shortcuts evidence.Shortcuts // of a search; they are not part of the API
+	Shortcuts Shortcuts // of a search; they are not part of the API
 
 	Budget     checker.Budget // of the checkers, where they would give up before; 0: their own
 	MaxRecords uint64         // end the run after about this many records, undecided; 0: no limit

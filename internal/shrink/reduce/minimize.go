@@ -7,11 +7,11 @@ import (
 
 	"distsim/checker"
 	"distsim/faults"
-	"distsim/internal/evidence"
-	"distsim/internal/explain/account"
 	"distsim/internal/run"
 	"distsim/internal/run/extent"
+	"distsim/internal/run/player"
 	"distsim/internal/shrink"
+	"distsim/internal/shrink/minimize"
 )
 
 // Minimize looks for the simplest plan that violates a property as a finished run did. It first looks for a plain
@@ -22,7 +22,7 @@ import (
 // searches. The largest has twice Options.Budget, and all have about ten times that. It is the result unless it shows more faults.
 //
 // For a run with guests it is [Reduce].
-func Minimize(s Subject, failing *run.Result, property string, o Options) (shrink.Found, error) {
+func Minimize(s Subject, failing *run.Result, property string, count FaultCount, o Options) (shrink.Found, error) {
 	if e := failing.Plan.Expect; o.KeepShrunk && failing.Guests.Sockets() && e != nil && !e.Edited && e.Original != "" {
 		return asSaved(s, failing, property)
 	}
@@ -30,7 +30,7 @@ func Minimize(s Subject, failing *run.Result, property string, o Options) (shrin
 		return Reduce(s, failing, property, o)
 	}
 	o.Budget = cmp.Or(o.Budget, shrink.DefaultBudget(false))
-	m := &minimizer{judge: newJudge(s, failing, property), o: o, given: failing.Plan.Quotas}
+	m := &minimizer{judge: newJudge(s, failing, property), count: count, o: o, given: failing.Plan.Quotas}
 	first := m.consider(failing.Plan, nil)
 	if first == nil {
 		return shrink.Found{Plan: failing.Plan}, shrink.ErrHolds
@@ -62,6 +62,10 @@ func Minimize(s Subject, failing *run.Result, property string, o Options) (shrin
 	return f, nil
 }
 
+// A FaultCount says how many faults the report of a failure will list, or 0 and false if it cannot tell. It may repeat the run.
+// The caller of Minimize supplies it, because reports are a later stage.
+type FaultCount func(again func(faults.Plan, run.Options) (*run.Result, error), r *run.Result, property string) (n int, ok bool)
+
 // short is how many steps a counterexample may have for the search to look no further.
 const short = 50
 
@@ -85,6 +89,7 @@ func asSaved(s Subject, failing *run.Result, property string) (shrink.Found, err
 // A minimizer decides which failures have their schedules minimized, and keeps the shortest result.
 type minimizer struct {
 	*judge
+	count     FaultCount
 	o         Options
 	converged bool // some search has ended before its budget
 	starved   bool // the budget was too small for the search of a plain plan
@@ -185,8 +190,8 @@ func (m *minimizer) startAgain(first *failure) *failure {
 
 // shownFaults counts the faults that the report of a failure lists.
 func (m *minimizer) shownFaults(f *failure) int {
-	if a := account.Of(m.Run, f.run, m.property); a != nil {
-		return a.Faults
+	if n, ok := m.count(m.Run, f.run, m.property); ok {
+		return n
 	}
 	return f.Size().Faults
 }
@@ -239,9 +244,7 @@ const faultPrice = 4
 // a few steps with them, as by losing the requests of an operation that does not matter.
 func (m *minimizer) fewerFaults(budget uint64) {
 	total := func(f *failure) (faults, weight int) {
-		if a := account.Of(m.Run, f.run, m.property); a != nil {
-			faults = a.Faults
-		}
+		faults, _ = m.count(m.Run, f.run, m.property)
 		return faults, f.Steps + faultPrice*faults
 	}
 	best := m.best
@@ -295,9 +298,9 @@ func (m *minimizer) schedule(from *failure, budget uint64) *failure {
 	if from == nil {
 		return nil
 	}
-	ask := &evidence.Minimize{
-		Property: m.property, Budget: budget, Salt: uint64(m.runs), Stop: m.o.Stop, FaultPrice: m.price,
-		AllOrNone: m.rule == zeroQuotas, NoQuotas: m.rule == noQuotas, Least: map[string]time.Duration{},
+	ask := &run.Minimize{
+		Search: minimize.Search, Property: m.property, Budget: budget, Salt: uint64(m.runs), Stop: m.o.Stop, FaultPrice: m.price,
+		Restrictions: player.Restrictions{AllOrNone: m.rule == zeroQuotas, NoQuotas: m.rule == noQuotas, Least: map[string]time.Duration{}},
 	}
 	for kind, least := range m.bounds.Least {
 		ask.Least[string(kind)] = least
@@ -314,8 +317,8 @@ func (m *minimizer) schedule(from *failure, budget uint64) *failure {
 
 // consider runs a plan, or with ask the one that it is minimized to. It returns nil unless that has the failure.
 // If its quotas are to blame, the rule for them becomes stricter.
-func (m *minimizer) consider(plan faults.Plan, ask *evidence.Minimize) *failure {
-	r, err := m.Run(plan, run.Options{Records: true, Shortcuts: evidence.Shortcuts{Minimize: ask}})
+func (m *minimizer) consider(plan faults.Plan, ask *run.Minimize) *failure {
+	r, err := m.Run(plan, run.Options{Records: true, Shortcuts: run.Shortcuts{Minimize: ask}})
 	if err != nil {
 		return nil
 	}
