@@ -30,7 +30,7 @@ func TestOnlyRunDrivesRuns(t *testing.T) {
 		if err != nil || !drives.Match(text) {
 			return err
 		}
-		if found++; filepath.Dir(path) != "." {
+		if found++; filepath.Dir(path) != "../../internal/run" {
 			t.Errorf("%s drives a run by itself; call internal/run", path)
 		}
 		return nil

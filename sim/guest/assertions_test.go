@@ -27,9 +27,9 @@ func init() {
 		assert.Sometimes(false, "retried", nil)
 		assert.Sometimes(true, "retried", nil)
 		assert.Sometimes(false, "compacted", nil)
-		assert.AssertRaw(false, "in the catalog", nil, "", "", "", 0, 0, false, true, "reachability", "Reachable", "in the catalog")
-		assert.AssertRaw(false, "never", nil, "", "", "", 0, 0, false, false, "reachability", "Unreachable", "never")
-		assert.AssertRaw(false, "later", nil, "", "", "", 0, 0, false, true, "always", "Always", "later")
+		assert.AssertRaw(false, "in the catalog", nil, "", "", "", 0, false, true, "reachability", "Reachable", "in the catalog")
+		assert.AssertRaw(false, "never", nil, "", "", "", 0, false, false, "reachability", "Unreachable", "never")
+		assert.AssertRaw(false, "later", nil, "", "", "", 0, false, true, "always", "Always", "later")
 	}
 	programs["always"] = func() { assert.Always(false, "one leader", map[string]any{"term": 7}) }
 	programs["always or unreachable"] = func() { assert.AlwaysOrUnreachable(false, "one leader", nil) }

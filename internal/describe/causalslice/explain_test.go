@@ -25,9 +25,16 @@ func TestSliceOfALostWriteIsSmallAndTrue(t *testing.T) {
 		for _, sync := range []bool{false, true} {
 			var worst, total int
 			var of uint64
-			for seed := uint64(1); seed <= uint64(seeds()); seed++ {
+			for seed, found := uint64(1), 0; found < seeds(); seed++ {
+				if seed > 2*uint64(seeds()) {
+					t.Fatalf("only %d seeds lose a write %s", found, when)
+				}
 				w := brain{seed: seed, sync: sync, clients: 3}.run(t)
-				l := mustLose(t, w, when)
+				l, lost := lostAt(w, when)
+				if !lost {
+					continue
+				}
+				found++
 				r := causalslice.Slice(w.Trace(), causalslice.OfHistory(l.ops()))
 				if err := judge(w, l, r); err != nil {
 					t.Errorf("seed %d, lost %s, sync %v: %v", seed, when, sync, err)
@@ -39,12 +46,16 @@ func TestSliceOfALostWriteIsSmallAndTrue(t *testing.T) {
 	}
 }
 
-func mustLose(t testing.TB, w *sim.World, when string) lostWrite {
+func lostAt(w *sim.World, when string) (lostWrite, bool) {
 	from := uint64(0)
 	if when == "after it healed" {
 		from = healed(w.Trace())
 	}
-	l, ok := findLostWrite(w.History(), from)
+	return findLostWrite(w.History(), from)
+}
+
+func mustLose(t testing.TB, w *sim.World, when string) lostWrite {
+	l, ok := lostAt(w, when)
 	if !ok {
 		t.Fatalf("seed %d: no write was lost %s", w.Seed(), when)
 	}

@@ -95,12 +95,12 @@ func TestRulesOfASlice(t *testing.T) {
 		without []string
 	}{
 		{"an answer held until the sync", nothing, op(1),
-			[]string{"n1 has synced directory: released", "n1 syncs directory: was completed by", "sends to c1: explain_test.saved: was received as", "receives from c1: explain_test.save {value:a}: led to"},
+			[]string{"n1 has synced directory: released", "n1 syncs directory: was completed by", "sends to c1: causalslice_test.saved: was received as", "receives from c1: causalslice_test.save {value:a}: led to"},
 			[]string{"value:b", "✗"}},
 		{"a request cut", cut(0, 20), op(1),
-			[]string{"✗ n1 does not receive from c1: explain_test.save {value:a} (cut in flight): was a lost attempt at", "fault: isolate n1: was active at", "c1: timer sim.wake fires: led to"}, nil},
+			[]string{"✗ n1 does not receive from c1: causalslice_test.save {value:a} (cut in flight): was a lost attempt at", "fault: isolate n1: was active at", "c1: timer sim.wake fires: led to"}, nil},
 		{"an answer cut", cut(2, 40), op(1),
-			[]string{"✗ n1 sends to c1: explain_test.saved (cut): was a response missed by"}, nil},
+			[]string{"✗ n1 sends to c1: causalslice_test.saved (cut): was a response missed by"}, nil},
 		{"a request waiting in a paused machine", func(w *sim.World) {
 			w.At(0, func(w *sim.World) { w.Pause(sim.Server(1)) })
 			w.At(ms(30), func(w *sim.World) { w.Resume(sim.Server(1)) })
@@ -108,7 +108,7 @@ func TestRulesOfASlice(t *testing.T) {
 		{"an answer too late", func(w *sim.World) {
 			w.At(ms(5), func(w *sim.World) { w.Pause(sim.Server(1)) })
 			w.At(ms(60), func(w *sim.World) { w.Resume(sim.Server(1)) })
-		}, op(1), []string{"✗ c1 does not receive from n1: explain_test.saved (too late: the call has ended): was a response too late for"}, nil},
+		}, op(1), []string{"✗ c1 does not receive from n1: causalslice_test.saved (too late: the call has ended): was a response too late for"}, nil},
 	} {
 		w := registerRun(test.trouble)
 		check(t, test.name, lines(w, causalslice.Slice(w.Trace(), test.start)), test.want, test.without)
