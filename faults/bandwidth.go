@@ -28,14 +28,14 @@ func (Bandwidth) Kind() Kind       { return "bandwidth" }
 func (f Bandwidth) String() string { return spell(f) }
 func (f Bandwidth) tells() string  { return f.links() + " have little bandwidth" }
 
-func (f Bandwidth) Fields(v Fields) Fault {
+func (f Bandwidth) visit(v Fields) Fault {
 	v.Int("bytes_per_second", &f.BytesPerSecond)
 	v.Int("queue", &f.Queue)
 	f.Scope.fields(v)
 	return f
 }
 
-func (f Bandwidth) Check() error {
+func (f Bandwidth) validate() error {
 	switch {
 	case f.BytesPerSecond == 0:
 		return missing("bytes_per_second", "the rate of a link in each direction, such as 10000")
@@ -47,21 +47,21 @@ func (f Bandwidth) Check() error {
 	return f.Scope.check()
 }
 
-func (Bandwidth) Blocked(*Stage) error { return nil }
+func (Bandwidth) blocked(*arena) error { return nil }
 
-func (f Bandwidth) Apply(s *Stage) func() {
+func (f Bandwidth) apply(s *arena) func() {
 	return f.disturb(s, sim.LinkRule{Rate: f.BytesPerSecond, Queue: int(f.Queue)})
 }
 
-func (f Bandwidth) Within(m Model) error {
+func (f Bandwidth) within(m Model) error {
 	if m.Bandwidth == 0 || f.BytesPerSecond < m.Bandwidth {
 		return fmt.Errorf("bytes_per_second is %d, at least %d is allowed", f.BytesPerSecond, m.Bandwidth)
 	}
 	return nil
 }
 
-// Weaker proposes wider links with more room.
-func (f Bandwidth) Weaker() []Fault {
+// weaker proposes wider links with more room.
+func (f Bandwidth) weaker() []Fault {
 	var out []Fault
 	for _, times := range []int64{8, 2} {
 		if f.BytesPerSecond <= 1<<40/times {

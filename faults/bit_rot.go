@@ -20,13 +20,13 @@ func (BitRot) Kind() Kind       { return "bit_rot" }
 func (f BitRot) String() string { return spell(f) }
 func (f BitRot) tells() string  { return "bits flip on " + f.disks() }
 
-func (f BitRot) Fields(v Fields) Fault {
+func (f BitRot) visit(v Fields) Fault {
 	v.Int("bits", &f.Bits)
 	f.Storage.fields(v)
 	return f
 }
 
-func (f BitRot) Check() error {
+func (f BitRot) validate() error {
 	switch {
 	case f.Bits == 0:
 		return missing("bits", "how many bits flip, such as 1")
@@ -36,7 +36,7 @@ func (f BitRot) Check() error {
 	return f.Storage.check()
 }
 
-func (f BitRot) Blocked(s *Stage) error {
+func (f BitRot) blocked(s *arena) error {
 	for _, id := range f.Target.Known() {
 		if len(f.files(s, id)) > 0 {
 			return nil
@@ -46,7 +46,7 @@ func (f BitRot) Blocked(s *Stage) error {
 }
 
 // files lists what can rot on a machine.
-func (f BitRot) files(s *Stage, id sim.NodeID) []string {
+func (f BitRot) files(s *arena, id sim.NodeID) []string {
 	var out []string
 	for _, name := range s.World.DurableFiles(id) {
 		if (f.File == "" || s.World.Means(f.File, name)) && len(s.World.Durable(id, name)) > 0 {
@@ -56,7 +56,7 @@ func (f BitRot) files(s *Stage, id sim.NodeID) []string {
 	return out
 }
 
-func (f BitRot) Apply(s *Stage) func() {
+func (f BitRot) apply(s *arena) func() {
 	name, told := s.name, &flips{}
 	defer func() { s.name = name }()
 	s.name += " bits" // apart from the draws of its target, which a recorded plan does not make
@@ -110,11 +110,11 @@ func (l *flips) String() string {
 	return strings.Join(words, "; ")
 }
 
-func (BitRot) Within(Model) error { return nil }
+func (BitRot) within(Model) error { return nil }
 func (BitRot) stays()             {}
 func (BitRot) missed() string     { return "" } // it is skipped where it finds no file
 
-func (f BitRot) Weaker() []Fault {
+func (f BitRot) weaker() []Fault {
 	if f.Bits == 1 {
 		return nil
 	}

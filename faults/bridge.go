@@ -22,21 +22,21 @@ func (f Bridge) tells() string {
 	return "only " + people(f.Target.Known()) + verb(f.Target, " reaches", " reach") + " both halves of the servers"
 }
 
-func (f Bridge) Fields(v Fields) Fault {
+func (f Bridge) visit(v Fields) Fault {
 	v.Target(&f.Target)
 	return f
 }
 
-func (f Bridge) Check() error { return f.Target.required() }
+func (f Bridge) validate() error { return f.Target.required() }
 
-func (f Bridge) Blocked(s *Stage) error {
+func (f Bridge) blocked(s *arena) error {
 	if rest := others(s.World, f.Target.Known(), false); len(rest) < 2 {
 		return reason{text: fmt.Sprintf("%d other servers cannot form two halves", len(rest))}
 	}
 	return nil
 }
 
-func (f Bridge) Apply(s *Stage) func() {
+func (f Bridge) apply(s *arena) func() {
 	rest := others(s.World, f.Target.Known(), false)
 	half := len(rest) / 2
 	return s.World.Disturb(sim.LinkRule{Groups: [][]sim.NodeID{rest[:half], rest[half:]}, Cut: true, Hit: s.hit()})
@@ -44,8 +44,8 @@ func (f Bridge) Apply(s *Stage) func() {
 
 func (Bridge) servers() int       { return 3 }
 func (Bridge) serversOnly()       {}
-func (Bridge) Within(Model) error { return nil }
-func (Bridge) Weaker() []Fault    { return nil }
+func (Bridge) within(Model) error { return nil }
+func (Bridge) weaker() []Fault    { return nil }
 
 // draw makes the leader the bridge three times in five.
 func (Bridge) draw(d *dice) Fault { return Bridge{Target: d.aim(6, 0)} }

@@ -28,7 +28,7 @@ func (m Model) spares(f Fault) error {
 	}
 	var err error
 	kinds := m.ClientKinds // or all of the model would be allocated for the closure
-	f.Fields(aims(func(t *Target) {
+	f.visit(aims(func(t *Target) {
 		if t.mayBeClient() {
 			err = firstError(err, fmt.Errorf("it may target a client (%v), but the fault model allows %s on clients",
 				t, noneOr(kinds)))

@@ -23,13 +23,13 @@ func (f ClockDrift) tells() string {
 	return clocks("the", f.Target, "runs", "run") + either(f.PPM < 0, " slow", " fast")
 }
 
-func (f ClockDrift) Fields(v Fields) Fault {
+func (f ClockDrift) visit(v Fields) Fault {
 	v.Target(&f.Target)
 	v.Int("ppm", &f.PPM)
 	return f
 }
 
-func (f ClockDrift) Check() error {
+func (f ClockDrift) validate() error {
 	switch {
 	case f.PPM == 0:
 		return missing("ppm", "how fast the clock runs, in parts per million; negative is slow")
@@ -39,17 +39,17 @@ func (f ClockDrift) Check() error {
 	return f.Target.required()
 }
 
-func (ClockDrift) Blocked(*Stage) error { return nil }
+func (ClockDrift) blocked(*arena) error { return nil }
 
-func (f ClockDrift) Apply(s *Stage) func() {
+func (f ClockDrift) apply(s *arena) func() {
 	return s.onEachClock(f.Target.Known(), func(id sim.NodeID) func() { return s.drift(id, f.PPM) })
 }
 
-func (f ClockDrift) Within(m Model) error { return atMost("ppm", f.PPM, m.DriftPPM) }
+func (f ClockDrift) within(m Model) error { return atMost("ppm", f.PPM, m.DriftPPM) }
 
 func (ClockDrift) lasts() {}
 
-func (f ClockDrift) Weaker() []Fault {
+func (f ClockDrift) weaker() []Fault {
 	var out []Fault
 	for _, ppm := range halves(f.PPM) {
 		out = append(out, ClockDrift{f.Target, ppm})

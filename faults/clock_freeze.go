@@ -15,14 +15,14 @@ func (ClockFreeze) Kind() Kind       { return "clock_freeze" }
 func (f ClockFreeze) String() string { return spell(f) }
 func (f ClockFreeze) tells() string  { return clocks("the", f.Target, "stops", "stop") }
 
-func (f ClockFreeze) Fields(v Fields) Fault {
+func (f ClockFreeze) visit(v Fields) Fault {
 	v.Target(&f.Target)
 	return f
 }
 
-func (f ClockFreeze) Check() error          { return f.Target.required() }
-func (ClockFreeze) Blocked(*Stage) error    { return nil }
-func (f ClockFreeze) Apply(s *Stage) func() { return s.onEachClock(f.Target.Known(), s.freeze) }
-func (ClockFreeze) Within(Model) error      { return nil }
-func (ClockFreeze) Weaker() []Fault         { return nil }
+func (f ClockFreeze) validate() error          { return f.Target.required() }
+func (ClockFreeze) blocked(*arena) error    { return nil }
+func (f ClockFreeze) apply(s *arena) func() { return s.onEachClock(f.Target.Known(), s.freeze) }
+func (ClockFreeze) within(Model) error      { return nil }
+func (ClockFreeze) weaker() []Fault         { return nil }
 func (ClockFreeze) draw(d *dice) Fault      { return ClockFreeze{d.aim(4, 2)} }

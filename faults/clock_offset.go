@@ -22,13 +22,13 @@ func (f ClockOffset) tells() string {
 	return clocks("the wall", f.Target, "is", "are") + " offset by " + f.By.String()
 }
 
-func (f ClockOffset) Fields(v Fields) Fault {
+func (f ClockOffset) visit(v Fields) Fault {
 	v.Target(&f.Target)
 	v.Duration("by", &f.By)
 	return f
 }
 
-func (f ClockOffset) Check() error {
+func (f ClockOffset) validate() error {
 	return firstError(checkShift(f.By, "the offset of the wall clock"), f.Target.required())
 }
 
@@ -43,23 +43,23 @@ func checkShift(by time.Duration, what string) error {
 	return nil
 }
 
-func (ClockOffset) Blocked(*Stage) error { return nil }
+func (ClockOffset) blocked(*arena) error { return nil }
 
-func (f ClockOffset) Apply(s *Stage) func() {
+func (f ClockOffset) apply(s *arena) func() {
 	return s.onEachObserved(f.Target.Known(), wallReads, func(id sim.NodeID) func() {
 		s.World.StepWall(id, f.By)
 		return func() { s.World.StepWall(id, -f.By) }
 	})
 }
 
-func (f ClockOffset) Within(m Model) error { return atMost("by", f.By, m.Offset) }
+func (f ClockOffset) within(m Model) error { return atMost("by", f.By, m.Offset) }
 
 func (f ClockOffset) load() int64       { return int64(abs(f.By)) }
 func (ClockOffset) bound(m Model) int64 { return int64(m.Offset) }
 
 func (ClockOffset) lasts() {}
 
-func (f ClockOffset) Weaker() []Fault {
+func (f ClockOffset) weaker() []Fault {
 	var out []Fault
 	for _, by := range halves(f.By) {
 		out = append(out, ClockOffset{f.Target, by})

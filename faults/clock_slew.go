@@ -36,14 +36,14 @@ func (f ClockSlew) tells() string {
 	return clocks("the", f.Target, "is", "are") + " slewed by " + f.By.String()
 }
 
-func (f ClockSlew) Fields(v Fields) Fault {
+func (f ClockSlew) visit(v Fields) Fault {
 	v.Target(&f.Target)
 	v.Duration("by", &f.By)
 	v.Int("ppm", &f.PPM)
 	return f
 }
 
-func (f ClockSlew) Check() error {
+func (f ClockSlew) validate() error {
 	if f.PPM < 0 || f.PPM > maxSlew {
 		return outside("ppm", f.PPM, "1 … %d (parts per million; the sign of by gives the direction)", maxSlew)
 	}
@@ -62,9 +62,9 @@ func (f ClockSlew) ppm() int64 {
 	return f.PPM
 }
 
-func (ClockSlew) Blocked(*Stage) error { return nil }
+func (ClockSlew) blocked(*arena) error { return nil }
 
-func (f ClockSlew) Apply(s *Stage) func() {
+func (f ClockSlew) apply(s *arena) func() {
 	over, working := s.over, len(f.Target.Known())
 	done := func() {
 		if working--; working == 0 {
@@ -76,15 +76,15 @@ func (f ClockSlew) Apply(s *Stage) func() {
 	})
 }
 
-func (f ClockSlew) Within(m Model) error {
+func (f ClockSlew) within(m Model) error {
 	return firstError(atMost("by", f.By, m.Step), atMost("ppm", f.ppm(), m.SlewPPM))
 }
 
 func (f ClockSlew) load() int64       { return f.ppm() }
 func (ClockSlew) bound(m Model) int64 { return m.SlewPPM }
 
-// Weaker proposes to gain less, at the same rate or at a lower one.
-func (f ClockSlew) Weaker() []Fault {
+// weaker proposes to gain less, at the same rate or at a lower one.
+func (f ClockSlew) weaker() []Fault {
 	var out []Fault
 	for _, by := range halves(f.By) {
 		out = append(out, ClockSlew{f.Target, by, f.PPM})

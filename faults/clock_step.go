@@ -16,19 +16,19 @@ func (f ClockStep) tells() string {
 	return clocks("the wall", f.Target, "jumps", "jump") + " by " + f.By.String()
 }
 
-func (f ClockStep) Fields(v Fields) Fault {
+func (f ClockStep) visit(v Fields) Fault {
 	v.Target(&f.Target)
 	v.Duration("by", &f.By)
 	return f
 }
 
-func (f ClockStep) Check() error {
+func (f ClockStep) validate() error {
 	return firstError(checkShift(f.By, "how far the wall clock jumps"), f.Target.required())
 }
 
-func (ClockStep) Blocked(*Stage) error { return nil }
+func (ClockStep) blocked(*arena) error { return nil }
 
-func (f ClockStep) Apply(s *Stage) func() {
+func (f ClockStep) apply(s *arena) func() {
 	s.observe(f.Target.Known(), wallReads)
 	for _, id := range f.Target.Known() {
 		s.World.StepWall(id, f.By)
@@ -38,9 +38,9 @@ func (f ClockStep) Apply(s *Stage) func() {
 
 func (ClockStep) stays() {}
 
-func (f ClockStep) Within(m Model) error { return atMost("by", f.By, m.Step) }
+func (f ClockStep) within(m Model) error { return atMost("by", f.By, m.Step) }
 
-func (f ClockStep) Weaker() []Fault {
+func (f ClockStep) weaker() []Fault {
 	var out []Fault
 	for _, by := range halves(f.By) {
 		out = append(out, ClockStep{f.Target, by})

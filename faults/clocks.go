@@ -51,7 +51,7 @@ func (c *clockwork) rate() (ppm int64, frozen bool) {
 }
 
 // clockwork finds a machine's; it is made on first use.
-func (s *Stage) clockwork(node sim.NodeID) *clockwork {
+func (s *arena) clockwork(node sim.NodeID) *clockwork {
 	if s.clocks == nil {
 		s.clocks = map[sim.NodeID]*clockwork{}
 	}
@@ -63,7 +63,7 @@ func (s *Stage) clockwork(node sim.NodeID) *clockwork {
 
 // regulate changes what is in force on a machine's clocks, and their rate if that
 // follows. Slews that have done their work until now end first.
-func (s *Stage) regulate(node sim.NodeID, change func(c *clockwork)) {
+func (s *arena) regulate(node sim.NodeID, change func(c *clockwork)) {
 	c, now := s.clockwork(node), s.World.Now()
 	done := c.work(now)
 	change(c)
@@ -96,7 +96,7 @@ func (c *clockwork) work(now sim.Time) (done []*slew) {
 }
 
 // attend comes back when the next slew is through, unless something changes before.
-func (s *Stage) attend(node sim.NodeID, c *clockwork) {
+func (s *arena) attend(node sim.NodeID, c *clockwork) {
 	c.turn++
 	if len(c.slews) == 0 || c.frozen {
 		return
@@ -117,7 +117,7 @@ func (s *Stage) attend(node sim.NodeID, c *clockwork) {
 
 // drift adds a cause of drift to a machine. Of several the strongest is in
 // force, so that overlapping drifts stay within the bound that each keeps.
-func (s *Stage) drift(node sim.NodeID, ppm int64) (end func()) {
+func (s *arena) drift(node sim.NodeID, ppm int64) (end func()) {
 	d := &drift{ppm}
 	s.regulate(node, func(c *clockwork) { c.drifts = append(c.drifts, d) })
 	return func() {
@@ -128,14 +128,14 @@ func (s *Stage) drift(node sim.NodeID, ppm int64) (end func()) {
 }
 
 // freeze stops a machine's clocks until the returned function lets go of them.
-func (s *Stage) freeze(node sim.NodeID) (end func()) {
+func (s *arena) freeze(node sim.NodeID) (end func()) {
 	s.regulate(node, func(c *clockwork) { c.freezes++ })
 	return func() { s.regulate(node, func(c *clockwork) { c.freezes-- }) }
 }
 
 // slew makes a machine's clocks gain by, or lose it, at a rate; done is called when
 // they have. Ending it before keeps what they have gained.
-func (s *Stage) slew(node sim.NodeID, by, ppm int64, done func()) (end func()) {
+func (s *arena) slew(node sim.NodeID, by, ppm int64, done func()) (end func()) {
 	x := &slew{ppm, slewTime(by, ppm), done}
 	if by < 0 {
 		x.ppm = -ppm

@@ -24,7 +24,7 @@ func (f Clog) tells() string {
 	return "messages " + either(f.Way == In, "to ", either(f.Way == Out, "from ", "to and from ")) + people(f.Target.Known()) + " are held"
 }
 
-func (f Clog) Fields(v Fields) Fault {
+func (f Clog) visit(v Fields) Fault {
 	v.Target(&f.Target)
 	v.Word("way", &f.Way, Out, In)
 	return f
@@ -32,16 +32,16 @@ func (f Clog) Fields(v Fields) Fault {
 
 func (Clog) otherwise(field string) string { return map[string]string{"way": "both ways"}[field] }
 
-func (f Clog) Check() error { return firstError(f.Target.required(), f.scope().check()) }
+func (f Clog) validate() error { return firstError(f.Target.required(), f.scope().check()) }
 
 func (f Clog) scope() Scope { return Scope{Target: f.Target, Way: f.Way} }
 
-func (Clog) Blocked(*Stage) error { return nil }
+func (Clog) blocked(*arena) error { return nil }
 
-func (f Clog) Apply(s *Stage) func() { return clog(s, f.Target.Known(), f.Way, s.hit()) }
+func (f Clog) apply(s *arena) func() { return clog(s, f.Target.Known(), f.Way, s.hit()) }
 
 // clog stops the interfaces of some machines.
-func clog(s *Stage, nodes []sim.NodeID, way string, hit *bool) (end func()) {
+func clog(s *arena, nodes []sim.NodeID, way string, hit *bool) (end func()) {
 	var ends []func()
 	if way != In {
 		ends = append(ends, s.World.Disturb(sim.LinkRule{From: nodes, Clog: true, Hit: hit}))
@@ -52,9 +52,9 @@ func clog(s *Stage, nodes []sim.NodeID, way string, hit *bool) (end func()) {
 	return inTurn(ends)
 }
 
-func (Clog) Within(Model) error { return nil }
+func (Clog) within(Model) error { return nil }
 
-func (f Clog) Weaker() []Fault {
+func (f Clog) weaker() []Fault {
 	if f.Way != "" {
 		return nil
 	}

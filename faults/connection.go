@@ -77,7 +77,7 @@ func (c Connection) missed(all bool) string {
 }
 
 // intercept puts the fault's rule in force. took is called for each connection that it takes.
-func (c Connection) intercept(s *Stage, t guests.Treatment, all bool, took func()) (end func()) {
+func (c Connection) intercept(s *arena, t guests.Treatment, all bool, took func()) (end func()) {
 	met, hit, trace := s.met, s.hit(), s.World.Trace()
 	struck := len(trace.Struck) - 1
 	number := func(id sim.NodeID) uint32 { return uint32(id) }

@@ -258,11 +258,11 @@ func (g Group) lacking(can int) string {
 
 // impose lets a fault strike that is in no plan.
 func (in *Installed) impose(f Fault) {
-	if f.Blocked(&in.stage) != nil {
+	if f.blocked(&in.stage) != nil {
 		return
 	}
 	begun := in.strikes(f, f.String())
 	x := &inForce{begun: begun, text: f.String(), since: in.stage.World.Now(), crashed: crashedServer(f)}
-	x.heal = f.Apply(&in.stage)
+	x.heal = f.apply(&in.stage)
 	in.force = append(in.force, x)
 }

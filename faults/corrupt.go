@@ -24,32 +24,32 @@ func (Corrupt) Kind() Kind       { return "corrupt" }
 func (f Corrupt) String() string { return spell(f) }
 func (f Corrupt) tells() string  { return f.links() + " corrupt messages" }
 
-func (f Corrupt) Fields(v Fields) Fault {
+func (f Corrupt) visit(v Fields) Fault {
 	v.Int("ppm", &f.PPM)
 	v.Flag("undetected", &f.Undetected)
 	f.Scope.fields(v)
 	return f
 }
 
-func (f Corrupt) Check() error { return firstError(checkPPM(f.PPM), f.Scope.check()) }
+func (f Corrupt) validate() error { return firstError(checkPPM(f.PPM), f.Scope.check()) }
 
-func (Corrupt) Blocked(*Stage) error { return nil }
+func (Corrupt) blocked(*arena) error { return nil }
 
-func (f Corrupt) Apply(s *Stage) func() {
+func (f Corrupt) apply(s *arena) func() {
 	if f.Undetected {
 		return f.disturb(s, sim.LinkRule{Altered: uint32(f.PPM)})
 	}
 	return f.disturb(s, sim.LinkRule{Corrupt: uint32(f.PPM)})
 }
 
-func (f Corrupt) Within(m Model) error {
+func (f Corrupt) within(m Model) error {
 	if f.Undetected && !m.Undetected {
 		return fmt.Errorf("undetected corruption is not allowed")
 	}
 	return atMost("ppm", f.PPM, m.CorruptPPM)
 }
 
-func (f Corrupt) Weaker() []Fault {
+func (f Corrupt) weaker() []Fault {
 	var out []Fault
 	for _, ppm := range halves(f.PPM) {
 		out = append(out, Corrupt{ppm, f.Undetected, f.Scope})

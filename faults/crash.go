@@ -37,7 +37,7 @@ func (Crash) Kind() Kind       { return "crash" }
 func (f Crash) String() string { return spell(f) }
 func (f Crash) tells() string  { return people(f.Target.Known()) + verb(f.Target, " crashes", " crash") }
 
-func (f Crash) Fields(v Fields) Fault {
+func (f Crash) visit(v Fields) Fault {
 	v.Target(&f.Target)
 	model := f.Model.String()
 	if f.Model == 0 {
@@ -61,13 +61,13 @@ func (f Crash) otherwise(field string) string {
 	return map[string]string{"model": sim.LoseAll.String(), "before_effect": "between two steps"}[field]
 }
 
-func (f Crash) Check() error {
+func (f Crash) validate() error {
 	return firstError(f.Target.required(), checkEffect(f.BeforeEffect, f.Target))
 }
 
-func (f Crash) Blocked(s *Stage) error { return s.allDown(f.Target.Known()) }
+func (f Crash) blocked(s *arena) error { return s.allDown(f.Target.Known()) }
 
-func (f Crash) Apply(s *Stage) func() {
+func (f Crash) apply(s *arena) func() {
 	return onEach(s.up(f.Target.Known()), func(id sim.NodeID) func() {
 		s.World.Crash(id, f.Model)
 		return f.struck(s, id)
@@ -75,7 +75,7 @@ func (f Crash) Apply(s *Stage) func() {
 }
 
 // struck restarts the victim on healing, unless it has been up since.
-func (f Crash) struck(s *Stage, id sim.NodeID) (heal func()) {
+func (f Crash) struck(s *arena, id sim.NodeID) (heal func()) {
 	inc := s.World.Incarnation(id)
 	return func() {
 		if s.World.Incarnation(id) == inc {
@@ -90,7 +90,7 @@ func (f Crash) strike(on sim.Identity) (sim.Strike, bool) {
 
 func (f Crash) stops() Target { return f.Target }
 
-func (f Crash) Within(m Model) error {
+func (f Crash) within(m Model) error {
 	for _, ok := range m.crashModels() {
 		if f.Model == ok {
 			return nil
@@ -99,9 +99,9 @@ func (f Crash) Within(m Model) error {
 	return fmt.Errorf("model is %v, allowed are %v", f.Model, m.crashModels())
 }
 
-// Weaker proposes a crash that loses nothing of the disk, and for one that loses single sectors, one that
+// weaker proposes a crash that loses nothing of the disk, and for one that loses single sectors, one that
 // loses whole writes.
-func (f Crash) Weaker() []Fault {
+func (f Crash) weaker() []Fault {
 	var out []Fault
 	if f.Model != sim.KeepAll {
 		keep := f

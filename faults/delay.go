@@ -19,13 +19,13 @@ func (Delay) Kind() Kind       { return "delay" }
 func (f Delay) String() string { return spell(f) }
 func (f Delay) tells() string  { return f.links() + " become slow" }
 
-func (f Delay) Fields(v Fields) Fault {
+func (f Delay) visit(v Fields) Fault {
 	v.Dist("extra", &f.Extra)
 	f.Scope.fields(v)
 	return f
 }
 
-func (f Delay) Check() error {
+func (f Delay) validate() error {
 	if f.Extra == (sim.Dist{}) {
 		return missing("extra", "the extra latency, such as 5ms or 1ms..50ms")
 	}
@@ -35,14 +35,14 @@ func (f Delay) Check() error {
 	return f.Scope.check()
 }
 
-func (Delay) Blocked(*Stage) error { return nil }
+func (Delay) blocked(*arena) error { return nil }
 
-func (f Delay) Apply(s *Stage) func() { return f.disturb(s, sim.LinkRule{Delay: f.Extra}) }
+func (f Delay) apply(s *arena) func() { return f.disturb(s, sim.LinkRule{Delay: f.Extra}) }
 
-func (f Delay) Within(m Model) error { return atMost("extra", f.Extra.Max(), m.Delay) }
+func (f Delay) within(m Model) error { return atMost("extra", f.Extra.Max(), m.Delay) }
 
-// Weaker proposes the same span of time at a fraction, from the least value up.
-func (f Delay) Weaker() []Fault {
+// weaker proposes the same span of time at a fraction, from the least value up.
+func (f Delay) weaker() []Fault {
 	var out []Fault
 	for _, most := range halves(f.Extra.Max()) {
 		out = append(out, Delay{sim.Uniform(0, most), f.Scope})

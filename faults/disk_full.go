@@ -14,15 +14,15 @@ func (DiskFull) Kind() Kind       { return "disk_full" }
 func (f DiskFull) String() string { return spell(f) }
 func (f DiskFull) tells() string  { return f.disks() + " is full" }
 
-func (f DiskFull) Fields(v Fields) Fault {
+func (f DiskFull) visit(v Fields) Fault {
 	f.Storage.fields(v)
 	return f
 }
 
-func (f DiskFull) Check() error          { return f.Storage.check() }
-func (DiskFull) Blocked(*Stage) error    { return nil }
-func (f DiskFull) Apply(s *Stage) func() { return f.disturb(s, sim.DiskRule{Full: true}) }
-func (DiskFull) Within(Model) error      { return nil }
-func (DiskFull) Weaker() []Fault         { return nil }
+func (f DiskFull) validate() error          { return f.Storage.check() }
+func (DiskFull) blocked(*arena) error    { return nil }
+func (f DiskFull) apply(s *arena) func() { return f.disturb(s, sim.DiskRule{Full: true}) }
+func (DiskFull) within(Model) error      { return nil }
+func (DiskFull) weaker() []Fault         { return nil }
 func (f DiskFull) stops() Target         { return f.Target }
 func (DiskFull) draw(d *dice) Fault      { return DiskFull{Storage{Target: d.aim(4, 2)}} }

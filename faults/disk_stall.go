@@ -12,14 +12,14 @@ func (DiskStall) Kind() Kind       { return "disk_stall" }
 func (f DiskStall) String() string { return spell(f) }
 func (f DiskStall) tells() string  { return f.disks() + " stalls" }
 
-func (f DiskStall) Fields(v Fields) Fault {
+func (f DiskStall) visit(v Fields) Fault {
 	f.Storage.fields(v)
 	return f
 }
 
-func (f DiskStall) Check() error          { return f.Storage.check() }
-func (DiskStall) Blocked(*Stage) error    { return nil }
-func (f DiskStall) Apply(s *Stage) func() { return f.disturb(s, sim.DiskRule{Stall: true}) }
-func (DiskStall) Within(Model) error      { return nil }
-func (DiskStall) Weaker() []Fault         { return nil }
+func (f DiskStall) validate() error          { return f.Storage.check() }
+func (DiskStall) blocked(*arena) error    { return nil }
+func (f DiskStall) apply(s *arena) func() { return f.disturb(s, sim.DiskRule{Stall: true}) }
+func (DiskStall) within(Model) error      { return nil }
+func (DiskStall) weaker() []Fault         { return nil }
 func (DiskStall) draw(d *dice) Fault      { return DiskStall{Storage{Target: d.aim(4, 2)}} }

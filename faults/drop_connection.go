@@ -25,19 +25,19 @@ func (f DropConnection) tells() string {
 	return either(f.All, f.every()+"are silently dropped for good", f.waits("a drop"))
 }
 
-func (f DropConnection) Fields(v Fields) Fault {
+func (f DropConnection) visit(v Fields) Fault {
 	f.fields(v)
 	v.Flag("all", &f.All)
 	v.Flag("acknowledged", &f.Acknowledged)
 	return f
 }
 
-func (f DropConnection) Check() error       { return f.check(f.All) }
-func (DropConnection) Blocked(*Stage) error { return nil }
+func (f DropConnection) validate() error       { return f.check(f.All) }
+func (DropConnection) blocked(*arena) error { return nil }
 func (f DropConnection) missed() string     { return f.Connection.missed(f.All) }
-func (DropConnection) Within(Model) error   { return nil }
+func (DropConnection) within(Model) error   { return nil }
 
-func (f DropConnection) Apply(s *Stage) func() {
+func (f DropConnection) apply(s *arena) func() {
 	stays, took := s.stays, false
 	treatment := guests.Drop
 	if f.Acknowledged {
@@ -55,7 +55,7 @@ func (f DropConnection) Apply(s *Stage) func() {
 	return end
 }
 
-func (f DropConnection) Weaker() (weaker []Fault) {
+func (f DropConnection) weaker() (weaker []Fault) {
 	if f.All {
 		weaker = append(weaker, DropConnection{f.Connection, false, f.Acknowledged})
 	}

@@ -15,23 +15,23 @@ func (Duplicate) Kind() Kind       { return "duplicate" }
 func (f Duplicate) String() string { return spell(f) }
 func (f Duplicate) tells() string  { return f.links() + " deliver messages twice" }
 
-func (f Duplicate) Fields(v Fields) Fault {
+func (f Duplicate) visit(v Fields) Fault {
 	v.Int("ppm", &f.PPM)
 	f.Scope.fields(v)
 	return f
 }
 
-func (f Duplicate) Check() error { return firstError(checkPPM(f.PPM), f.Scope.check()) }
+func (f Duplicate) validate() error { return firstError(checkPPM(f.PPM), f.Scope.check()) }
 
-func (Duplicate) Blocked(*Stage) error { return nil }
+func (Duplicate) blocked(*arena) error { return nil }
 
-func (f Duplicate) Apply(s *Stage) func() {
+func (f Duplicate) apply(s *arena) func() {
 	return f.disturb(s, sim.LinkRule{Duplicate: uint32(f.PPM)})
 }
 
-func (f Duplicate) Within(m Model) error { return atMost("ppm", f.PPM, m.DuplicatePPM) }
+func (f Duplicate) within(m Model) error { return atMost("ppm", f.PPM, m.DuplicatePPM) }
 
-func (f Duplicate) Weaker() []Fault {
+func (f Duplicate) weaker() []Fault {
 	var out []Fault
 	for _, ppm := range halves(f.PPM) {
 		out = append(out, Duplicate{ppm, f.Scope})

@@ -21,7 +21,7 @@ func (e *effect) occurred() bool {
 
 // hit returns the flag for the Hit field of the rules of the fault that is being applied. It is nil
 // for a fault that is in no plan.
-func (s *Stage) hit() *bool {
+func (s *arena) hit() *bool {
 	if s.effect == nil {
 		return nil
 	}
@@ -31,7 +31,7 @@ func (s *Stage) hit() *bool {
 
 // observe gives the fault that is being applied an effect if a count of its nodes grows before
 // stop is called, or else before the run ends.
-func (s *Stage) observe(nodes []sim.NodeID, count func(sim.Activity) uint64) (stop func()) {
+func (s *arena) observe(nodes []sim.NodeID, count func(sim.Activity) uint64) (stop func()) {
 	hit := s.hit()
 	if hit == nil {
 		return func() {}
@@ -49,14 +49,14 @@ func (s *Stage) observe(nodes []sim.NodeID, count func(sim.Activity) uint64) (st
 }
 
 // onEachObserved is onEach for a fault that has an effect if a count grows while it is in force.
-func (s *Stage) onEachObserved(nodes []sim.NodeID, count func(sim.Activity) uint64, strike func(sim.NodeID) func()) (heal func()) {
+func (s *arena) onEachObserved(nodes []sim.NodeID, count func(sim.Activity) uint64, strike func(sim.NodeID) func()) (heal func()) {
 	stop := s.observe(nodes, count)
 	return inTurn([]func(){stop, onEach(nodes, strike)})
 }
 
 // onEachClock is onEach for a fault that changes the rate of clocks. It affects the timers that run
 // meanwhile and, since the clocks stay off afterwards, every later reading.
-func (s *Stage) onEachClock(nodes []sim.NodeID, strike func(sim.NodeID) func()) (heal func()) {
+func (s *arena) onEachClock(nodes []sim.NodeID, strike func(sim.NodeID) func()) (heal func()) {
 	s.observe(nodes, func(a sim.Activity) uint64 { return a.ClockReads })
 	return s.onEachObserved(nodes, func(a sim.Activity) uint64 { return a.Timers }, strike)
 }
@@ -64,9 +64,9 @@ func (s *Stage) onEachClock(nodes []sim.NodeID, strike func(sim.NodeID) func()) 
 func wallReads(a sim.Activity) uint64 { return a.WallReads }
 
 // needsView reports whether a fault aims at a role while no running server has a View to show one.
-func (s *Stage) needsView(f Fault) bool {
+func (s *arena) needsView(f Fault) bool {
 	byRole := false
-	f.Fields(aims(func(t *Target) {
+	f.visit(aims(func(t *Target) {
 		byRole = byRole || slices.ContainsFunc([]Who{t.Who, t.With}, func(w Who) bool { return w == Leader || w == Candidate || w == Follower })
 	}))
 	if !byRole {

@@ -19,25 +19,25 @@ type Fault interface {
 	// isolate: {target: leader, was: n2}.
 	String() string
 
-	// Fields shows every field to v, in the order of a plan, and returns the
+	// visit shows every field to v, in the order of a plan, and returns the
 	// fault with what v made of them.
-	Fields(v Fields) Fault
+	visit(v Fields) Fault
 
-	// Check says what is wrong with the fault by itself, or nil.
-	Check() error
+	// validate says what is wrong with the fault by itself, or nil.
+	validate() error
 
-	// Blocked says why there is nothing to strike, or nil. Targets are resolved.
-	Blocked(s *Stage) error
+	// blocked says why there is nothing to strike, or nil. Targets are resolved.
+	blocked(s *arena) error
 
-	// Apply strikes, and returns how to heal it; nil when it is over at once. One
+	// apply strikes, and returns how to heal it; nil when it is over at once. One
 	// that ends by itself calls what s.over is now.
-	Apply(s *Stage) (heal func())
+	apply(s *arena) (heal func())
 
-	// Within says how the fault goes beyond a scenario's fault model, or nil.
-	Within(m Model) error
+	// within says how the fault goes beyond a scenario's fault model, or nil.
+	within(m Model) error
 
-	// Weaker proposes milder faults of the same kind, the mildest first.
-	Weaker() []Fault
+	// weaker proposes milder faults of the same kind, the mildest first.
+	weaker() []Fault
 
 	// draw is how a planner makes one within its bounds.
 	draw(d *dice) Fault
@@ -91,6 +91,18 @@ var everyKind = []Fault{
 	Recreate{},
 }
 
+// Check says what is wrong with a fault by itself, or returns nil.
+func Check(f Fault) error { return f.validate() }
+
+// Visit shows every field of a fault to v, in the order of a plan. It returns the fault with the changes that v made.
+func Visit(f Fault, v Fields) Fault { return f.visit(v) }
+
+// Weaker proposes milder faults of the same kind, the mildest first.
+func Weaker(f Fault) []Fault { return f.weaker() }
+
+// Within says how a fault exceeds the limits of a model, or returns nil.
+func Within(f Fault, m Model) error { return f.within(m) }
+
 // Kinds lists the names of all faults.
 func Kinds() []Kind {
 	var out []Kind
@@ -100,7 +112,7 @@ func Kinds() []Kind {
 	return out
 }
 
-// OfKind is the zero fault of a kind, for Fields to fill in.
+// OfKind is the zero fault of a kind, for [Visit] to fill in.
 func OfKind(k Kind) (Fault, bool) {
 	for _, f := range everyKind {
 		if f.Kind() == k {

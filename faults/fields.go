@@ -52,7 +52,7 @@ func Otherwise(f Fault, field string) string {
 // spell is how every fault prints: its kind and its fields as a flow map.
 func spell(f Fault) string {
 	var s speller
-	f.Fields(&s)
+	f.visit(&s)
 	return string(f.Kind()) + ": {" + strings.Join(s.parts, ", ") + "}"
 }
 
@@ -134,7 +134,7 @@ func (aims) Names(string, *[]string)         {}
 // withTargets is f with every target replaced by what change makes of it.
 func withTargets(f Fault, change func(Target) (Target, error)) (Fault, error) {
 	var err error
-	out := f.Fields(aims(func(t *Target) {
+	out := f.visit(aims(func(t *Target) {
 		next, e := change(*t)
 		if e != nil {
 			err = firstError(err, e)
@@ -150,13 +150,13 @@ func withTargets(f Fault, change func(Target) (Target, error)) (Fault, error) {
 
 // victims are the machines that a fault is aimed at, as far as they are known.
 func victims(f Fault) (nodes []sim.NodeID) {
-	f.Fields(aims(func(t *Target) { nodes = append(nodes, t.Known()...) }))
+	f.visit(aims(func(t *Target) { nodes = append(nodes, t.Known()...) }))
 	return nodes
 }
 
 // Forget is f with its symbolic targets to be resolved again: was is dropped.
 func Forget(f Fault) Fault {
-	return f.Fields(aims(func(t *Target) { t.Was = nil }))
+	return f.visit(aims(func(t *Target) { t.Was = nil }))
 }
 
 // Retarget is f with another target, if it has exactly one.
@@ -170,7 +170,7 @@ func Retarget(f Fault, to Target) Fault {
 // Rename is f with other names for the machines that it names. Where two come to have one name it
 // stays once.
 func Rename(f Fault, to func(sim.NodeID) sim.NodeID) Fault {
-	return f.Fields(renamer{aims(func(*Target) {}), to})
+	return f.visit(renamer{aims(func(*Target) {}), to})
 }
 
 // renamer is a visitor that changes every node.

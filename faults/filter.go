@@ -26,14 +26,14 @@ func (f Filter) tells() string {
 	return what + ends("from ", f.From) + ends("to ", f.To) + "are lost"
 }
 
-func (f Filter) Fields(v Fields) Fault {
+func (f Filter) visit(v Fields) Fault {
 	v.Name("type", &f.Type)
 	v.Nodes("from", &f.From)
 	v.Nodes("to", &f.To)
 	return f
 }
 
-func (f Filter) Check() error {
+func (f Filter) validate() error {
 	if f.Type == "" {
 		return missing("type", "the messages to drop, such as raft.Append")
 	}
@@ -44,9 +44,9 @@ func (Filter) otherwise(field string) string {
 	return map[string]string{"from": "all nodes", "to": "all nodes"}[field]
 }
 
-func (Filter) Blocked(*Stage) error { return nil }
+func (Filter) blocked(*arena) error { return nil }
 
-func (f Filter) Apply(s *Stage) func() {
+func (f Filter) apply(s *arena) func() {
 	return s.World.Disturb(sim.LinkRule{From: f.From, To: f.To, Type: f.Type, Cut: true, Met: s.met, Hit: s.hit()})
 }
 
@@ -56,8 +56,8 @@ func (f Filter) missed() string {
 
 func (Filter) serversOnly() {}
 
-func (Filter) Within(Model) error { return nil }
-func (Filter) Weaker() []Fault    { return nil }
+func (Filter) within(Model) error { return nil }
+func (Filter) weaker() []Fault    { return nil }
 
 func (Filter) needs(m Model) []need { return []need{oneOrMore("Types", m.Types)} }
 

@@ -25,7 +25,7 @@ func (f FireTimer) tells() string {
 	return either(name == "", "the next timer", "the timer "+name) + " of " + people(f.Target.Known()) + " fires early"
 }
 
-func (f FireTimer) Fields(v Fields) Fault {
+func (f FireTimer) visit(v Fields) Fault {
 	v.Target(&f.Target)
 	v.Name("type", &f.Type)
 	return f
@@ -33,9 +33,9 @@ func (f FireTimer) Fields(v Fields) Fault {
 
 func (FireTimer) otherwise(field string) string { return either(field == "type", "any timer", "") }
 
-func (f FireTimer) Check() error { return firstError(f.Target.required(), checkName("type", f.Type)) }
+func (f FireTimer) validate() error { return firstError(f.Target.required(), checkName("type", f.Type)) }
 
-func (f FireTimer) Blocked(s *Stage) error {
+func (f FireTimer) blocked(s *arena) error {
 	for _, id := range f.Target.Known() {
 		if f.next(s.World, id) >= 0 {
 			return nil
@@ -44,7 +44,7 @@ func (f FireTimer) Blocked(s *Stage) error {
 	return reason{text: nodesText(f.Target.Known()) + verb(f.Target, " has", " have") + strings.TrimSuffix(" no armed timer "+f.Type, " ")}
 }
 
-func (f FireTimer) Apply(s *Stage) func() {
+func (f FireTimer) apply(s *arena) func() {
 	for _, id := range f.Target.Known() {
 		if i := f.next(s.World, id); i >= 0 {
 			s.World.Internals().Expire(uint32(id), i)
@@ -70,6 +70,6 @@ func (f FireTimer) next(w *sim.World, id sim.NodeID) int {
 }
 
 func (FireTimer) stays()             {}
-func (FireTimer) Within(Model) error { return nil }
-func (FireTimer) Weaker() []Fault    { return nil }
+func (FireTimer) within(Model) error { return nil }
+func (FireTimer) weaker() []Fault    { return nil }
 func (FireTimer) draw(*dice) Fault   { return nil }

@@ -18,14 +18,14 @@ func (Flap) Kind() Kind       { return "flap" }
 func (f Flap) String() string { return spell(f) }
 func (f Flap) tells() string  { return f.links() + " go down and up again" }
 
-func (f Flap) Fields(v Fields) Fault {
+func (f Flap) visit(v Fields) Fault {
 	v.Duration("down", &f.Down)
 	v.Duration("up", &f.Up)
 	f.Scope.fields(v)
 	return f
 }
 
-func (f Flap) Check() error {
+func (f Flap) validate() error {
 	return firstError(checkSpell("down", f.Down), checkSpell("up", f.Up), f.Scope.check())
 }
 
@@ -40,9 +40,9 @@ func checkSpell(field string, d time.Duration) error {
 	return nil
 }
 
-func (Flap) Blocked(*Stage) error { return nil }
+func (Flap) blocked(*arena) error { return nil }
 
-func (f Flap) Apply(s *Stage) func() {
+func (f Flap) apply(s *arena) func() {
 	over := false
 	var end, down, up func()
 	name, hit := s.name, s.hit()
@@ -72,10 +72,10 @@ func (f Flap) Apply(s *Stage) func() {
 	}
 }
 
-func (Flap) Within(Model) error { return nil }
+func (Flap) within(Model) error { return nil }
 
-// Weaker proposes links that are up most of the time.
-func (f Flap) Weaker() []Fault {
+// weaker proposes links that are up most of the time.
+func (f Flap) weaker() []Fault {
 	var out []Fault
 	for _, down := range halves(f.Down) {
 		if down >= time.Microsecond {

@@ -22,15 +22,15 @@ func (f Freeze) tells() string {
 	return verb(f.Target, "the process of ", "the processes of ") + people(f.Target.Known()) + verb(f.Target, " is frozen", " are frozen")
 }
 
-func (f Freeze) Fields(v Fields) Fault {
+func (f Freeze) visit(v Fields) Fault {
 	v.Target(&f.Target)
 	return f
 }
 
-func (f Freeze) Check() error           { return f.Target.required() }
-func (f Freeze) Blocked(s *Stage) error { return s.allDown(f.Target.Known()) }
+func (f Freeze) validate() error           { return f.Target.required() }
+func (f Freeze) blocked(s *arena) error { return s.allDown(f.Target.Known()) }
 
-func (f Freeze) Apply(s *Stage) func() {
+func (f Freeze) apply(s *arena) func() {
 	hit := s.hit()
 	waited := func() {
 		if hit != nil {
@@ -48,6 +48,6 @@ func (f Freeze) Apply(s *Stage) func() {
 }
 
 func (f Freeze) stops() Target    { return f.Target }
-func (Freeze) Within(Model) error { return nil }
-func (Freeze) Weaker() []Fault    { return nil }
+func (Freeze) within(Model) error { return nil }
+func (Freeze) weaker() []Fault    { return nil }
 func (Freeze) draw(d *dice) Fault { return Freeze{Target: d.aim(5, 2)} }

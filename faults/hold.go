@@ -18,14 +18,14 @@ func (Hold) Kind() Kind       { return "hold" }
 func (f Hold) String() string { return spell(f) }
 func (f Hold) tells() string  { return f.links() + " hold messages back" }
 
-func (f Hold) Fields(v Fields) Fault {
+func (f Hold) visit(v Fields) Fault {
 	f.Scope.fields(v)
 	return f
 }
 
-func (f Hold) Check() error          { return f.Scope.check() }
-func (Hold) Blocked(*Stage) error    { return nil }
-func (f Hold) Apply(s *Stage) func() { return f.disturb(s, sim.LinkRule{Hold: true}) }
-func (Hold) Within(Model) error      { return nil }
-func (Hold) Weaker() []Fault         { return nil }
+func (f Hold) validate() error          { return f.Scope.check() }
+func (Hold) blocked(*arena) error    { return nil }
+func (f Hold) apply(s *arena) func() { return f.disturb(s, sim.LinkRule{Hold: true}) }
+func (Hold) within(Model) error      { return nil }
+func (Hold) weaker() []Fault         { return nil }
 func (Hold) draw(d *dice) Fault      { return Hold{d.scope()} }

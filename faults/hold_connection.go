@@ -33,25 +33,25 @@ func (HoldConnection) Kind() Kind       { return "hold_connection" }
 func (f HoldConnection) String() string { return spell(f) }
 func (f HoldConnection) tells() string  { return f.waits("a hold") }
 
-func (f HoldConnection) Fields(v Fields) Fault {
+func (f HoldConnection) visit(v Fields) Fault {
 	f.fields(v)
 	v.Duration("delay", &f.Delay)
 	return f
 }
 
-func (f HoldConnection) Check() error {
+func (f HoldConnection) validate() error {
 	if f.Delay < 0 || f.Delay > MaxDuration {
 		return wrong("delay", "delay is %v; want 0 to %v", f.Delay, MaxDuration)
 	}
 	return f.check(false)
 }
 
-func (HoldConnection) Blocked(*Stage) error { return nil }
+func (HoldConnection) blocked(*arena) error { return nil }
 func (f HoldConnection) missed() string     { return f.Connection.missed(false) }
-func (HoldConnection) Within(Model) error   { return nil }
-func (HoldConnection) Weaker() []Fault      { return nil }
+func (HoldConnection) within(Model) error   { return nil }
+func (HoldConnection) weaker() []Fault      { return nil }
 
-func (f HoldConnection) Apply(s *Stage) func() {
+func (f HoldConnection) apply(s *arena) func() {
 	w, over := s.World, s.over
 	return f.intercept(s, guests.Hold, false, func() {
 		if f.Delay > 0 && over != nil {

@@ -23,30 +23,30 @@ func (f Isolate) tells() string {
 	return people(f.Target.Known()) + verb(f.Target, " is", " are") + " isolated from the " + other + either(f.Clients, "nodes", "servers")
 }
 
-func (f Isolate) Fields(v Fields) Fault {
+func (f Isolate) visit(v Fields) Fault {
 	v.Target(&f.Target)
 	v.Flag("clients", &f.Clients)
 	return f
 }
 
-func (f Isolate) Check() error { return f.Target.required() }
+func (f Isolate) validate() error { return f.Target.required() }
 
-func (f Isolate) Blocked(s *Stage) error {
+func (f Isolate) blocked(s *arena) error {
 	if len(others(s.World, f.Target.Known(), f.Clients)) == 0 {
 		return reason{text: "there is no other server to isolate it from"}
 	}
 	return nil
 }
 
-func (f Isolate) Apply(s *Stage) func() {
+func (f Isolate) apply(s *arena) func() {
 	victims := f.Target.Known()
 	rest := others(s.World, victims, f.Clients)
 	return s.World.Disturb(sim.LinkRule{Groups: [][]sim.NodeID{victims, rest}, Cut: true, Hit: s.hit()})
 }
 
-func (Isolate) Within(Model) error { return nil }
+func (Isolate) within(Model) error { return nil }
 
-func (f Isolate) Weaker() []Fault {
+func (f Isolate) weaker() []Fault {
 	if !f.Clients {
 		return nil
 	}

@@ -28,7 +28,7 @@ func (f KillChild) tells() string {
 	return "a child process of " + people(f.Target.Known()) + " is killed" + either(f.Title == "", "", fmt.Sprintf(" (%.60s)", f.Title))
 }
 
-func (f KillChild) Fields(v Fields) Fault {
+func (f KillChild) visit(v Fields) Fault {
 	v.Target(&f.Target)
 	v.Name("title", &f.Title)
 	return f
@@ -38,16 +38,16 @@ func (f KillChild) otherwise(field string) string {
 	return either(field == "title", "any process but the first", "")
 }
 
-func (f KillChild) Check() error { return firstError(f.Target.required(), checkName("title", f.Title)) }
+func (f KillChild) validate() error { return firstError(f.Target.required(), checkName("title", f.Title)) }
 
-func (f KillChild) Blocked(s *Stage) error {
+func (f KillChild) blocked(s *arena) error {
 	if len(f.parents(s)) == 0 {
 		return reason{text: nodesText(f.Target.Known()) + verb(f.Target, " runs", " run") + " no native program with a child process"}
 	}
 	return nil
 }
 
-func (f KillChild) parents(s *Stage) (all []guests.Parent) {
+func (f KillChild) parents(s *arena) (all []guests.Parent) {
 	for _, id := range s.up(f.Target.Known()) {
 		if p, ok := s.World.Node(id).(guests.Parent); ok && p.Children() > 0 {
 			all = append(all, p)
@@ -56,7 +56,7 @@ func (f KillChild) parents(s *Stage) (all []guests.Parent) {
 	return all
 }
 
-func (f KillChild) Apply(s *Stage) func() {
+func (f KillChild) apply(s *arena) func() {
 	hit, trace := s.hit(), s.World.Trace()
 	struck := len(trace.Struck) - 1
 	done := func(title string) {
@@ -74,7 +74,7 @@ func (f KillChild) Apply(s *Stage) func() {
 	return nil
 }
 
-func (KillChild) Within(m Model) error {
+func (KillChild) within(m Model) error {
 	if m.MinDowntime > 0 {
 		return fmt.Errorf("a node may restart soon after it has lost a process, but must stay down for %v", m.MinDowntime)
 	}
@@ -83,7 +83,7 @@ func (KillChild) Within(m Model) error {
 
 func (KillChild) stays()          {}
 func (KillChild) serversOnly()    {}
-func (KillChild) Weaker() []Fault { return nil }
+func (KillChild) weaker() []Fault { return nil }
 
 func (KillChild) draw(d *dice) Fault {
 	if len(d.natives) == 0 {

@@ -39,7 +39,7 @@ func (in *Installed) coreUnderCuts(c *Core, probe sim.NodeID) []sim.NodeID {
 	}
 	heals := make([]func(), len(cuts))
 	for i, f := range cuts {
-		heals[i] = f.Apply(s)
+		heals[i] = f.apply(s)
 	}
 	var core []sim.NodeID
 	if up := s.up(s.World.Servers()); partial(s.World, up) {

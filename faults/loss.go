@@ -15,13 +15,13 @@ func (Loss) Kind() Kind       { return "loss" }
 func (f Loss) String() string { return spell(f) }
 func (f Loss) tells() string  { return f.links() + " lose messages" }
 
-func (f Loss) Fields(v Fields) Fault {
+func (f Loss) visit(v Fields) Fault {
 	v.Int("ppm", &f.PPM)
 	f.Scope.fields(v)
 	return f
 }
 
-func (f Loss) Check() error { return firstError(checkPPM(f.PPM), f.Scope.check()) }
+func (f Loss) validate() error { return firstError(checkPPM(f.PPM), f.Scope.check()) }
 
 // checkPPM says whether a chance is one.
 func checkPPM(ppm int64) error {
@@ -34,15 +34,15 @@ func checkPPM(ppm int64) error {
 	return nil
 }
 
-func (Loss) Blocked(*Stage) error { return nil }
+func (Loss) blocked(*arena) error { return nil }
 
-func (f Loss) Apply(s *Stage) func() {
+func (f Loss) apply(s *arena) func() {
 	return f.disturb(s, sim.LinkRule{Loss: uint32(f.PPM)})
 }
 
-func (f Loss) Within(m Model) error { return atMost("ppm", f.PPM, m.LossPPM) }
+func (f Loss) within(m Model) error { return atMost("ppm", f.PPM, m.LossPPM) }
 
-func (f Loss) Weaker() []Fault {
+func (f Loss) weaker() []Fault {
 	var out []Fault
 	for _, ppm := range halves(f.PPM) {
 		out = append(out, Loss{ppm, f.Scope})

@@ -25,7 +25,7 @@ func (MajoritiesRing) tells() string {
 	return "a ring partition gives each member a different majority"
 }
 
-func (f MajoritiesRing) Fields(v Fields) Fault {
+func (f MajoritiesRing) visit(v Fields) Fault {
 	v.Nodes("order", &f.Order)
 	return f
 }
@@ -34,28 +34,28 @@ func (MajoritiesRing) otherwise(field string) string {
 	return map[string]string{"order": "in order of name"}[field]
 }
 
-func (f MajoritiesRing) Check() error {
+func (f MajoritiesRing) validate() error {
 	if n := len(f.Order); n > 0 && n < 4 {
 		return outside("order", listText(f.Order), "four servers or more: in a ring of %d every server reaches all others", n)
 	}
 	return distinct("order", f.Order)
 }
 
-func (f MajoritiesRing) circle(s *Stage) []sim.NodeID {
+func (f MajoritiesRing) circle(s *arena) []sim.NodeID {
 	if f.Order == nil {
 		return s.World.Servers()
 	}
 	return f.Order
 }
 
-func (f MajoritiesRing) Blocked(s *Stage) error {
+func (f MajoritiesRing) blocked(s *arena) error {
 	if n := len(f.circle(s)); n < 4 {
 		return reason{text: fmt.Sprintf("in a ring of %d every server reaches all others", n)}
 	}
 	return nil
 }
 
-func (f MajoritiesRing) Apply(s *Stage) func() {
+func (f MajoritiesRing) apply(s *arena) func() {
 	ring := f.circle(s)
 	n := len(ring)
 	reach := (n/2 + 1) / 2 // neighbours on each side: with oneself at least n/2 + 1
@@ -84,9 +84,9 @@ func inTurn(fs []func()) func() {
 
 func (MajoritiesRing) servers() int       { return 4 }
 func (MajoritiesRing) serversOnly()       {}
-func (MajoritiesRing) Within(Model) error { return nil }
+func (MajoritiesRing) within(Model) error { return nil }
 
-func (f MajoritiesRing) Weaker() []Fault {
+func (f MajoritiesRing) weaker() []Fault {
 	if f.Order == nil {
 		return nil
 	}

@@ -16,20 +16,20 @@ func (Misdirect) Kind() Kind       { return "misdirect" }
 func (f Misdirect) String() string { return spell(f) }
 func (f Misdirect) tells() string  { return f.disks() + " writes to the wrong places" }
 
-func (f Misdirect) Fields(v Fields) Fault {
+func (f Misdirect) visit(v Fields) Fault {
 	v.Int("ppm", &f.PPM)
 	f.Storage.fields(v)
 	return f
 }
 
-func (f Misdirect) Check() error       { return firstError(checkPPM(f.PPM), f.Storage.check()) }
-func (Misdirect) Blocked(*Stage) error { return nil }
-func (f Misdirect) Apply(s *Stage) func() {
+func (f Misdirect) validate() error       { return firstError(checkPPM(f.PPM), f.Storage.check()) }
+func (Misdirect) blocked(*arena) error { return nil }
+func (f Misdirect) apply(s *arena) func() {
 	return f.disturb(s, sim.DiskRule{Misdirect: uint32(f.PPM)})
 }
-func (Misdirect) Within(Model) error { return nil }
+func (Misdirect) within(Model) error { return nil }
 
-func (f Misdirect) Weaker() []Fault {
+func (f Misdirect) weaker() []Fault {
 	var out []Fault
 	for _, ppm := range halves(f.PPM) {
 		out = append(out, Misdirect{ppm, f.Storage})

@@ -49,7 +49,7 @@ func (e Entry) checkMoment() error {
 // onlyTarget is the target of a fault that has one and no other.
 func onlyTarget(f Fault) (Target, bool) {
 	var all []Target
-	f.Fields(aims(func(t *Target) { all = append(all, *t) }))
+	f.visit(aims(func(t *Target) { all = append(all, *t) }))
 	if len(all) != 1 || all[0].None() {
 		return Target{}, false
 	}
@@ -67,7 +67,7 @@ func (t Target) single() bool {
 // mayMean reports whether the target may mean this machine now. Whom a symbol meant
 // must also be that again: it may have come to such a moment before, as something
 // else.
-func (t Target) mayMean(s *Stage, id sim.NodeID) bool {
+func (t Target) mayMean(s *arena, id sim.NodeID) bool {
 	if known := t.Known(); len(known) > 0 && known[0] != id {
 		return false
 	}
@@ -109,7 +109,7 @@ func (in *Installed) strikeNow(i int, id sim.NodeID) bool {
 		}
 		return t, nil
 	})
-	if err != nil || f.Blocked(s) != nil {
+	if err != nil || f.blocked(s) != nil {
 		return false
 	}
 	in.beginAdmitted(i, f)

@@ -145,9 +145,9 @@ func noSuchKind(typed Kind) error {
 	}
 	kinds := Kinds()
 	best := slices.MinFunc(kinds, func(a, b Kind) int {
-		return cmp.Compare(Distance(string(typed), string(a)), Distance(string(typed), string(b)))
+		return cmp.Compare(spelling.Distance(string(typed), string(a)), spelling.Distance(string(typed), string(b)))
 	})
-	if Distance(string(typed), string(best)) <= max(1, len(typed)/2) {
+	if spelling.Distance(string(typed), string(best)) <= max(1, len(typed)/2) {
 		return fmt.Errorf("there is no fault %q; did you mean %s?", typed, best)
 	}
 	return fmt.Errorf("there is no fault %q; there are %s", typed, namesOf(kinds))

@@ -40,13 +40,13 @@ func (f Partition) tellsAmong(servers []sim.NodeID) string {
 	return "the network splits in two"
 }
 
-func (f Partition) Fields(v Fields) Fault {
+func (f Partition) visit(v Fields) Fault {
 	v.Groups("groups", &f.Groups)
 	v.Target(&f.Target)
 	return f
 }
 
-func (f Partition) Check() error {
+func (f Partition) validate() error {
 	if f.Groups == nil {
 		if f.Target.None() {
 			return missing("groups", "the groups to separate, such as [[n1, n2], [n3]]; or give a target")
@@ -69,14 +69,14 @@ func (f Partition) Check() error {
 	return distinct("groups", all)
 }
 
-func (f Partition) Blocked(s *Stage) error {
+func (f Partition) blocked(s *arena) error {
 	if f.Groups == nil && len(others(s.World, f.Target.Known(), false)) == 0 {
 		return reason{text: "there is no other server to partition it from"}
 	}
 	return nil
 }
 
-func (f Partition) Apply(s *Stage) func() {
+func (f Partition) apply(s *arena) func() {
 	groups := f.Groups
 	if groups == nil {
 		side := f.Target.Known()
@@ -87,8 +87,8 @@ func (f Partition) Apply(s *Stage) func() {
 
 func (Partition) servers() int       { return 2 }
 func (Partition) serversOnly()       {}
-func (Partition) Within(Model) error { return nil }
-func (Partition) Weaker() []Fault    { return nil }
+func (Partition) within(Model) error { return nil }
+func (Partition) weaker() []Fault    { return nil }
 
 // draw aims half of the partitions at the leader, most of those with a minority
 // on its side, and else splits the servers at random; one in five of the random

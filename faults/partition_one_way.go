@@ -25,7 +25,7 @@ func (f PartitionOneWay) tells() string {
 	return people(f.Target.Known()) + either(f.Way == In, " cannot receive from ", " cannot send to ") + peers
 }
 
-func (f PartitionOneWay) Fields(v Fields) Fault {
+func (f PartitionOneWay) visit(v Fields) Fault {
 	f.Scope.fields(v)
 	return f
 }
@@ -34,21 +34,21 @@ func (PartitionOneWay) otherwise(field string) string {
 	return map[string]string{"peers": "all other servers"}[field]
 }
 
-func (f PartitionOneWay) Check() error {
+func (f PartitionOneWay) validate() error {
 	if f.Way == "" {
 		return missing("way", Out+" drops what the target sends, "+In+" what it receives")
 	}
 	return firstError(f.Target.required(), f.Scope.check())
 }
 
-func (f PartitionOneWay) Blocked(s *Stage) error {
+func (f PartitionOneWay) blocked(s *arena) error {
 	if f.Peers == nil && len(others(s.World, f.Target.Known(), false)) == 0 {
 		return reason{text: "there is no other server to partition it from"}
 	}
 	return nil
 }
 
-func (f PartitionOneWay) Apply(s *Stage) func() {
+func (f PartitionOneWay) apply(s *arena) func() {
 	if f.Peers == nil {
 		f.Peers = others(s.World, f.Target.Known(), false)
 	}
@@ -56,8 +56,8 @@ func (f PartitionOneWay) Apply(s *Stage) func() {
 }
 
 func (PartitionOneWay) servers() int       { return 2 }
-func (PartitionOneWay) Within(Model) error { return nil }
-func (PartitionOneWay) Weaker() []Fault    { return nil }
+func (PartitionOneWay) within(Model) error { return nil }
+func (PartitionOneWay) weaker() []Fault    { return nil }
 
 func (PartitionOneWay) draw(d *dice) Fault {
 	f := PartitionOneWay{Scope{Target: d.aim(6, 0), Way: Out}}

@@ -21,7 +21,7 @@ func (f Pause) tells() string {
 	return people(f.Target.Known()) + verb(f.Target, " is paused", " are paused")
 }
 
-func (f Pause) Fields(v Fields) Fault {
+func (f Pause) visit(v Fields) Fault {
 	v.Target(&f.Target)
 	v.Int("before_effect", &f.BeforeEffect)
 	return f
@@ -31,13 +31,13 @@ func (f Pause) otherwise(field string) string {
 	return map[string]string{"before_effect": "between two steps"}[field]
 }
 
-func (f Pause) Check() error {
+func (f Pause) validate() error {
 	return firstError(f.Target.required(), checkEffect(f.BeforeEffect, f.Target))
 }
 
-func (f Pause) Blocked(s *Stage) error { return s.allDown(f.Target.Known()) }
+func (f Pause) blocked(s *arena) error { return s.allDown(f.Target.Known()) }
 
-func (f Pause) Apply(s *Stage) func() {
+func (f Pause) apply(s *arena) func() {
 	return s.onEachObserved(s.up(f.Target.Known()), func(a sim.Activity) uint64 { return a.Waits }, s.pause)
 }
 
@@ -45,12 +45,12 @@ func (f Pause) strike(on sim.Identity) (sim.Strike, bool) {
 	return midStep(on, f.Target, f.BeforeEffect, sim.Strike{Pause: true})
 }
 
-func (Pause) struck(s *Stage, id sim.NodeID) (heal func()) { return s.pause(id) }
+func (Pause) struck(s *arena, id sim.NodeID) (heal func()) { return s.pause(id) }
 
 func (f Pause) stops() Target { return f.Target }
 
-func (Pause) Within(Model) error { return nil }
+func (Pause) within(Model) error { return nil }
 
-func (Pause) Weaker() []Fault { return nil }
+func (Pause) weaker() []Fault { return nil }
 
 func (Pause) draw(d *dice) Fault { return Pause{Target: d.aim(5, 2)} }

@@ -18,20 +18,20 @@ func (f PhantomWrite) tells() string {
 	return f.disks() + " acknowledges writes without persisting them"
 }
 
-func (f PhantomWrite) Fields(v Fields) Fault {
+func (f PhantomWrite) visit(v Fields) Fault {
 	v.Int("ppm", &f.PPM)
 	f.Storage.fields(v)
 	return f
 }
 
-func (f PhantomWrite) Check() error       { return firstError(checkPPM(f.PPM), f.Storage.check()) }
-func (PhantomWrite) Blocked(*Stage) error { return nil }
-func (f PhantomWrite) Apply(s *Stage) func() {
+func (f PhantomWrite) validate() error       { return firstError(checkPPM(f.PPM), f.Storage.check()) }
+func (PhantomWrite) blocked(*arena) error { return nil }
+func (f PhantomWrite) apply(s *arena) func() {
 	return f.disturb(s, sim.DiskRule{Phantom: uint32(f.PPM)})
 }
-func (PhantomWrite) Within(Model) error { return nil }
+func (PhantomWrite) within(Model) error { return nil }
 
-func (f PhantomWrite) Weaker() []Fault {
+func (f PhantomWrite) weaker() []Fault {
 	var out []Fault
 	for _, ppm := range halves(f.PPM) {
 		out = append(out, PhantomWrite{ppm, f.Storage})

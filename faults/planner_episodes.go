@@ -109,7 +109,7 @@ func (in *Installed) FollowsAtOnce() bool {
 func restartedBy(entries []Entry) (nodes []sim.NodeID) {
 	for _, e := range entries {
 		if isOf(e.Fault, faultkind.RestartsInEpisode) {
-			e.Fault.Fields(aims(func(t *Target) { nodes = append(nodes, t.Nodes...) }))
+			e.Fault.visit(aims(func(t *Target) { nodes = append(nodes, t.Nodes...) }))
 		}
 	}
 	return nodes

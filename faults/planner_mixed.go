@@ -45,7 +45,7 @@ func (st *style) unreliableNetwork(m Model, w *sim.World, chaos time.Duration) [
 	if ppm := oneOf[int64](r, 0, 100_000, 300_000, 600_000); ppm > 0 && m.Allows("reorder") {
 		each = append(each, Reorder{ppm, m.Window / oneOf[time.Duration](r, 1, 2, 4, 16), Scope{}})
 	}
-	each = slices.DeleteFunc(each, func(f Fault) bool { return f.Check() != nil }) // the window may be too short to divide
+	each = slices.DeleteFunc(each, func(f Fault) bool { return f.validate() != nil }) // the window may be too short to divide
 	_, most := m.lengths()
 	period := most + time.Duration(tick)
 	for n := time.Duration(0); n < mostPeriods && n*period < chaos; n++ {

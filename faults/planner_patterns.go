@@ -107,7 +107,7 @@ func (s *scenes) then(wait time.Duration, e Entry) {
 // beginTimed injects a fault that ends by itself, unless the model forbids it now.
 func (s *scenes) beginTimed(e Entry, free bool) {
 	e.At = s.w.Now()
-	if !s.sparesFirst() && e.Check() == nil && e.Fault.Blocked(&s.in.stage) == nil && s.model.within(append(s.in.entries, e), e) == nil && (free || s.affords(e.Fault)) {
+	if !s.sparesFirst() && e.Check() == nil && e.Fault.blocked(&s.in.stage) == nil && s.model.within(append(s.in.entries, e), e) == nil && (free || s.affords(e.Fault)) {
 		s.in.arrange(s.in.add(e))
 	}
 }

@@ -50,7 +50,7 @@ func (st *style) useRounds(m Model, w *sim.World) {
 	if m.Rounds.Essential != nil {
 		st.rounds.essential = m.Rounds.Essential()
 	}
-	if mayStraggle(m, w) && (Straggler{Duplicate: true}).Within(m) == nil {
+	if mayStraggle(m, w) && (Straggler{Duplicate: true}).within(m) == nil {
 		st.rounds.stale = oneOf(r, 0, 0, 70)
 	}
 	if m.mayStop("crash") && m.MinDowntime == 0 {

@@ -262,7 +262,7 @@ func (s *scenes) act(goOn func() bool) bool {
 // begin injects a fault now, as an event.
 func (s *scenes) begin(a action) {
 	in := s.in
-	if in.suspended() || s.sparesFirst() || a.begin.Blocked(&in.stage) != nil || s.exceedsMaxDown(a.begin) || !s.affords(a.begin) {
+	if in.suspended() || s.sparesFirst() || a.begin.blocked(&in.stage) != nil || s.exceedsMaxDown(a.begin) || !s.affords(a.begin) {
 		return
 	}
 	if !in.admits(a.begin) {

@@ -104,7 +104,7 @@ func (p *script) minority(id, spared sim.NodeID) []sim.NodeID {
 
 // keep has a fault in force during this stage. If the last stage has had it too, it goes on without a break.
 func (p *script) keep(f Fault) {
-	if f.Check() != nil || p.model.alone(Entry{Fault: f}) != nil {
+	if f.validate() != nil || p.model.alone(Entry{Fault: f}) != nil {
 		return
 	}
 	for _, o := range p.open {

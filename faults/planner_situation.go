@@ -114,7 +114,7 @@ func (s *scenes) planFaults(n int) {
 
 // plan adds a fault to the next scene, unless it has no target.
 func (s *scenes) plan(f Fault, lasts int) {
-	if f.Check() == nil {
+	if f.validate() == nil {
 		s.todo = append(s.todo, action{begin: f, lasts: lasts})
 	}
 }

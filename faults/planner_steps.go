@@ -167,7 +167,7 @@ func (c *stepCounter) isCue(trigger int32, effects uint64) bool {
 
 // leader is the server whose view says that it leads. Failing that, it is the one that has received
 // most of the latest messages, as a leader does. It is 0 before any message.
-func (c *stepCounter) leader(s *Stage) sim.NodeID {
+func (c *stepCounter) leader(s *arena) sim.NodeID {
 	if id := leader(c.w, s.up(c.w.Servers())); id != 0 {
 		return id
 	}

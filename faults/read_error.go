@@ -12,15 +12,15 @@ func (ReadError) Kind() Kind       { return "read_error" }
 func (f ReadError) String() string { return spell(f) }
 func (f ReadError) tells() string  { return "reads from " + f.disks() + " fail" }
 
-func (f ReadError) Fields(v Fields) Fault {
+func (f ReadError) visit(v Fields) Fault {
 	f.Storage.fields(v)
 	return f
 }
 
-func (f ReadError) Check() error          { return f.Storage.check() }
-func (ReadError) Blocked(*Stage) error    { return nil }
-func (f ReadError) Apply(s *Stage) func() { return f.disturb(s, sim.DiskRule{ReadError: true}) }
-func (ReadError) Within(Model) error      { return nil }
-func (ReadError) Weaker() []Fault         { return nil }
+func (f ReadError) validate() error          { return f.Storage.check() }
+func (ReadError) blocked(*arena) error    { return nil }
+func (f ReadError) apply(s *arena) func() { return f.disturb(s, sim.DiskRule{ReadError: true}) }
+func (ReadError) within(Model) error      { return nil }
+func (ReadError) weaker() []Fault         { return nil }
 func (f ReadError) stops() Target         { return f.Target }
 func (ReadError) draw(d *dice) Fault      { return ReadError{Storage{Target: d.aim(4, 2)}} }

@@ -30,15 +30,15 @@ func (f Recreate) tells() string {
 	return people(f.Target.Known()) + verb(f.Target, " is stopped for a new container", " are stopped for new containers")
 }
 
-func (f Recreate) Fields(v Fields) Fault {
+func (f Recreate) visit(v Fields) Fault {
 	v.Target(&f.Target)
 	v.Flag("keep_files", &f.KeepFiles)
 	return f
 }
 
-func (f Recreate) Check() error { return f.Target.required() }
+func (f Recreate) validate() error { return f.Target.required() }
 
-func (f Recreate) Blocked(s *Stage) error {
+func (f Recreate) blocked(s *arena) error {
 	victims := f.affected(s.World, f.Target.Known())
 	if len(victims) == 0 {
 		return errors.New("no target would lose the files of a container image, or get a new address")
@@ -46,14 +46,14 @@ func (f Recreate) Blocked(s *Stage) error {
 	return s.allDown(victims)
 }
 
-func (f Recreate) Apply(s *Stage) func() {
+func (f Recreate) apply(s *arena) func() {
 	victims := s.up(f.affected(s.World, f.Target.Known()))
 	for _, id := range victims {
 		m := s.World.Internals().Guest(uint32(id))
 		m.Moving = true
 		m.Recreated = m.Recreated || m.HasImage() && !f.KeepFiles
 	}
-	return Terminate{Target: On(victims...)}.Apply(s)
+	return Terminate{Target: On(victims...)}.apply(s)
 }
 
 // affected lists those of some nodes for which the fault is more than a restart.
@@ -70,10 +70,10 @@ func isMovable(w *sim.World, id sim.NodeID) bool {
 
 func (f Recreate) stops() Target      { return f.Target }
 func (Recreate) serversOnly()         {}
-func (Recreate) Within(m Model) error { return Terminate{}.Within(m) }
+func (Recreate) within(m Model) error { return Terminate{}.within(m) }
 
-// Weaker proposes a restart of the same container.
-func (f Recreate) Weaker() []Fault { return []Fault{Terminate{Target: f.Target}} }
+// weaker proposes a restart of the same container.
+func (f Recreate) weaker() []Fault { return []Fault{Terminate{Target: f.Target}} }
 
 func (Recreate) draw(d *dice) Fault {
 	if len(d.containers) == 0 {

@@ -21,14 +21,14 @@ func (Reorder) Kind() Kind       { return "reorder" }
 func (f Reorder) String() string { return spell(f) }
 func (f Reorder) tells() string  { return f.links() + " reorder messages" }
 
-func (f Reorder) Fields(v Fields) Fault {
+func (f Reorder) visit(v Fields) Fault {
 	v.Int("ppm", &f.PPM)
 	v.Duration("window", &f.Window)
 	f.Scope.fields(v)
 	return f
 }
 
-func (f Reorder) Check() error {
+func (f Reorder) validate() error {
 	switch {
 	case f.Window == 0:
 		return missing("window", "the largest extra latency, such as 50ms")
@@ -38,15 +38,15 @@ func (f Reorder) Check() error {
 	return firstError(checkPPM(f.PPM), f.Scope.check())
 }
 
-func (Reorder) Blocked(*Stage) error { return nil }
+func (Reorder) blocked(*arena) error { return nil }
 
-func (f Reorder) Apply(s *Stage) func() {
+func (f Reorder) apply(s *arena) func() {
 	return f.disturb(s, sim.LinkRule{Reorder: uint32(f.PPM), Window: f.Window})
 }
 
-func (f Reorder) Within(m Model) error { return atMost("window", f.Window, m.Window) }
+func (f Reorder) within(m Model) error { return atMost("window", f.Window, m.Window) }
 
-func (f Reorder) Weaker() []Fault {
+func (f Reorder) weaker() []Fault {
 	var out []Fault
 	for _, window := range halves(f.Window) {
 		out = append(out, Reorder{f.PPM, window, f.Scope})

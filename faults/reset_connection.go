@@ -26,25 +26,25 @@ func (f ResetConnection) tells() string {
 	return either(f.All, f.every()+"are reset", f.waits("a reset"))
 }
 
-func (f ResetConnection) Fields(v Fields) Fault {
+func (f ResetConnection) visit(v Fields) Fault {
 	f.fields(v)
 	v.Flag("all", &f.All)
 	v.Flag("truncate", &f.Truncate)
 	return f
 }
 
-func (f ResetConnection) Check() error {
+func (f ResetConnection) validate() error {
 	if f.All && f.Truncate {
 		return wrong("truncate", "truncate cuts a packet short, but with all the fault waits for none; remove one of the two")
 	}
 	return f.check(f.All)
 }
 
-func (ResetConnection) Blocked(*Stage) error { return nil }
+func (ResetConnection) blocked(*arena) error { return nil }
 func (f ResetConnection) missed() string     { return f.Connection.missed(f.All) }
-func (ResetConnection) Within(Model) error   { return nil }
+func (ResetConnection) within(Model) error   { return nil }
 
-func (f ResetConnection) Apply(s *Stage) func() {
+func (f ResetConnection) apply(s *arena) func() {
 	if f.All {
 		f.intercept(s, guests.Reset, true, func() {})
 		return nil
@@ -57,7 +57,7 @@ func (f ResetConnection) Apply(s *Stage) func() {
 	})
 }
 
-func (f ResetConnection) Weaker() []Fault {
+func (f ResetConnection) weaker() []Fault {
 	if !f.All && !f.Truncate {
 		return nil
 	}

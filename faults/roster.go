@@ -76,7 +76,7 @@ func (e Entry) checkNodes(there roster) error {
 			}
 		}
 	}
-	e.Fault.Fields(&finder{look: look})
+	e.Fault.visit(&finder{look: look})
 	return firstError(err, below(there.identity(e.After), "after"))
 }
 

@@ -51,7 +51,7 @@ func either[T any](first bool, a, b T) T {
 }
 
 // disturb puts a rule in force on every link of the scope, once each.
-func (c Scope) disturb(s *Stage, rule sim.LinkRule) (end func()) {
+func (c Scope) disturb(s *arena, rule sim.LinkRule) (end func()) {
 	rule.Name = s.name
 	if rule.Hit == nil {
 		rule.Hit = s.hit()

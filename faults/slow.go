@@ -24,13 +24,13 @@ func (f Slow) tells() string {
 	return people(f.Target.Known()) + verb(f.Target, " becomes", " become") + " slow"
 }
 
-func (f Slow) Fields(v Fields) Fault {
+func (f Slow) visit(v Fields) Fault {
 	v.Target(&f.Target)
 	v.Dist("by", &f.By)
 	return f
 }
 
-func (f Slow) Check() error {
+func (f Slow) validate() error {
 	switch {
 	case f.By == (sim.Dist{}):
 		return missing("by", "how long a step takes, such as 5ms or 1ms..50ms")
@@ -40,20 +40,20 @@ func (f Slow) Check() error {
 	return f.Target.required()
 }
 
-func (Slow) Blocked(*Stage) error { return nil }
+func (Slow) blocked(*arena) error { return nil }
 
-func (f Slow) Apply(s *Stage) func() {
+func (f Slow) apply(s *arena) func() {
 	slowSteps := func(a sim.Activity) uint64 { return a.SlowSteps }
 	return s.onEachObserved(f.Target.Known(), slowSteps, func(id sim.NodeID) func() { return s.World.Slow(id, f.By, s.name) })
 }
 
-func (f Slow) Within(m Model) error { return atMost("by", f.By.Max(), m.Slow) }
+func (f Slow) within(m Model) error { return atMost("by", f.By.Max(), m.Slow) }
 
 func (f Slow) load() int64       { return int64(f.By.Max()) }
 func (Slow) bound(m Model) int64 { return int64(m.Slow) }
 
-// Weaker proposes the same span of time at a fraction, from nothing up.
-func (f Slow) Weaker() []Fault {
+// weaker proposes the same span of time at a fraction, from nothing up.
+func (f Slow) weaker() []Fault {
 	var out []Fault
 	for _, most := range halves(f.By.Max()) {
 		out = append(out, Slow{f.Target, sim.Uniform(0, most)})

@@ -7,9 +7,9 @@ import (
 	"distsim/sim"
 )
 
-// Stage is a world with the faults in force on it. It keeps the books that let
+// arena is a world with the faults in force on it. It keeps the books that let
 // overlapping faults compose: each ends only what it began.
-type Stage struct {
+type arena struct {
 	World *sim.World
 
 	pauses []hold
@@ -44,7 +44,7 @@ func (r reason) Error() string { return r.text }
 
 // pick draws one of n for the target of the fault being resolved. The draw is
 // named by the fault itself, so that removing one fault moves no other's target.
-func (s *Stage) pick(n int) int {
+func (s *arena) pick(n int) int {
 	if s.picks == nil {
 		s.picks = map[string]uint64{}
 	}
@@ -54,7 +54,7 @@ func (s *Stage) pick(n int) int {
 
 // pause holds a process until the returned function lets go of it. A crash ends
 // the hold: it was of the process, not of the machine.
-func (s *Stage) pause(node sim.NodeID) (release func()) {
+func (s *arena) pause(node sim.NodeID) (release func()) {
 	s.claims++
 	h := hold{s.claims, node, s.World.Incarnation(node)}
 	releasing := s.World.Paused(node) && !s.held(h)
@@ -76,7 +76,7 @@ func (s *Stage) pause(node sim.NodeID) (release func()) {
 }
 
 // held reports whether some fault holds the same incarnation as h.
-func (s *Stage) held(h hold) bool {
+func (s *arena) held(h hold) bool {
 	return slices.ContainsFunc(s.pauses, func(x hold) bool { return x.node == h.node && x.inc == h.inc })
 }
 
@@ -88,7 +88,7 @@ func abs[T ~int64](x T) T {
 }
 
 // allDown says that none of the nodes is up, or nil.
-func (s *Stage) allDown(nodes []sim.NodeID) error {
+func (s *arena) allDown(nodes []sim.NodeID) error {
 	if slices.ContainsFunc(nodes, s.World.Up) {
 		return nil
 	}
@@ -113,7 +113,7 @@ func onEach(nodes []sim.NodeID, strike func(id sim.NodeID) (heal func())) (healA
 }
 
 // up filters the nodes that are up.
-func (s *Stage) up(nodes []sim.NodeID) []sim.NodeID {
+func (s *arena) up(nodes []sim.NodeID) []sim.NodeID {
 	return slices.DeleteFunc(slices.Clone(nodes), func(id sim.NodeID) bool { return !s.World.Up(id) })
 }
 

@@ -95,7 +95,7 @@ func someLines(lines []string) string {
 	return strings.Join(lines[:last], ", ") + " and " + lines[last]
 }
 
-func (f Stall) Fields(v Fields) Fault {
+func (f Stall) visit(v Fields) Fault {
 	atomics := f.hasAtomics()
 	v.Target(&f.Target)
 	visitNames(v, "lines", &f.Lines)
@@ -127,7 +127,7 @@ func (f Stall) otherwise(field string) string {
 	return map[string]string{"one_in": "no sample", "by": "until the other goroutines are blocked"}[field]
 }
 
-func (f Stall) Check() error {
+func (f Stall) validate() error {
 	switch {
 	case f.OneIn < 0 || f.OneIn > million:
 		return outside("one_in", f.OneIn, "1 … %d", million)
@@ -159,14 +159,14 @@ func checkLines(lines []string) error {
 	return nil
 }
 
-func (f Stall) Blocked(s *Stage) error {
+func (f Stall) blocked(s *arena) error {
 	if nodes := f.Target.Known(); len(guestsAmong(s.World, nodes)) == 0 {
 		return reason{text: nodesText(nodes) + verb(f.Target, " is not a guest", " are not guests") + ", and only the goroutines of a guest can stall"}
 	}
 	return nil
 }
 
-func (f Stall) Apply(s *Stage) func() {
+func (f Stall) apply(s *arena) func() {
 	plain := f
 	plain.SkipAtomics = true // the other lines of a sample do not depend on it
 	sample := sim.Draw(s.World.Seed(), sim.Identity{Subject: sim.OfPlanner, Name: s.name + " " + plain.String(), K: 1})
@@ -182,7 +182,7 @@ func (f Stall) Apply(s *Stage) func() {
 
 // recorder returns the function that notes each line at which the fault delays a goroutine, for the recorded
 // plan and for the words in the trace.
-func (f Stall) recorder(s *Stage) func(line string) {
+func (f Stall) recorder(s *arena) func(line string) {
 	if s.hit() == nil {
 		return func(string) {}
 	}
@@ -247,10 +247,10 @@ func selects(site, delayed string) bool {
 	return site == own || strings.HasSuffix("/"+place, "/"+site)
 }
 
-func (f Stall) Within(m Model) error { return atMost("by", f.By, m.Stall) }
+func (f Stall) within(m Model) error { return atMost("by", f.By, m.Stall) }
 
-// Weaker proposes fewer lines, then a single node, then shorter delays.
-func (f Stall) Weaker() []Fault {
+// weaker proposes fewer lines, then a single node, then shorter delays.
+func (f Stall) weaker() []Fault {
 	out := f.fewerLines()
 	if nodes := f.Target.Nodes; len(nodes) > 1 {
 		for _, id := range nodes {

@@ -33,7 +33,7 @@ func (f Storage) missed() string {
 // disturb puts a rule in force on every disk. A process that ended itself because
 // of its disk starts again when the rule ends: somebody has replaced the disk, or
 // made room.
-func (f Storage) disturb(s *Stage, rule sim.DiskRule) (end func()) {
+func (f Storage) disturb(s *arena, rule sim.DiskRule) (end func()) {
 	rule.File, rule.Met, rule.Hit = f.File, s.met, s.hit()
 	return onEach(f.Target.Known(), func(id sim.NodeID) func() {
 		end := s.World.DisturbDisk(id, rule)

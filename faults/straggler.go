@@ -41,7 +41,7 @@ func (f Straggler) tells() string {
 	return fmt.Sprintf("the next %s %s%sis %s", what, ends("from ", f.From), ends("to ", f.To), fate)
 }
 
-func (f Straggler) Fields(v Fields) Fault {
+func (f Straggler) visit(v Fields) Fault {
 	v.Name("type", &f.Type)
 	v.Nodes("from", &f.From)
 	v.Nodes("to", &f.To)
@@ -50,7 +50,7 @@ func (f Straggler) Fields(v Fields) Fault {
 	return f
 }
 
-func (f Straggler) Check() error {
+func (f Straggler) validate() error {
 	if f.Count < 0 || f.Count > maxStragglers {
 		return outside("count", f.Count, "1 … %d", maxStragglers)
 	}
@@ -61,14 +61,14 @@ func (Straggler) otherwise(field string) string {
 	return map[string]string{"type": "any type", "from": "all nodes", "to": "all nodes", "count": "1"}[field]
 }
 
-func (Straggler) Blocked(s *Stage) error {
+func (Straggler) blocked(s *arena) error {
 	if s.World.Net().FIFO {
 		return reason{text: "FIFO links keep their order"}
 	}
 	return nil
 }
 
-func (f Straggler) Apply(s *Stage) func() {
+func (f Straggler) apply(s *arena) func() {
 	return s.World.Disturb(sim.LinkRule{
 		From: f.From, To: f.To, Type: f.Type, Hold: !f.Duplicate, Copies: f.Duplicate,
 		Limit: int(cmp.Or(f.Count, 1)), Met: s.met, Hit: s.hit(),
@@ -79,7 +79,7 @@ func (f Straggler) missed() string {
 	return fmt.Sprintf("no matching %s arrived while it was active", cmp.Or(f.Type, "message"))
 }
 
-func (f Straggler) Weaker() []Fault {
+func (f Straggler) weaker() []Fault {
 	if f.Count <= 1 {
 		return nil
 	}
@@ -89,7 +89,7 @@ func (f Straggler) Weaker() []Fault {
 
 func (Straggler) serversOnly() {}
 
-func (f Straggler) Within(m Model) error {
+func (f Straggler) within(m Model) error {
 	if f.Duplicate && (!m.Allows("duplicate") || m.DuplicatePPM == 0) {
 		return errors.New("it duplicates messages, which the fault model does not allow")
 	}

@@ -8,7 +8,7 @@ type striker interface {
 	// strike says where, when the fault has an effect to strike before.
 	strike(on sim.Identity) (sim.Strike, bool)
 	// struck takes over after it has; it returns how to heal.
-	struck(s *Stage, id sim.NodeID) (heal func())
+	struck(s *arena, id sim.NodeID) (heal func())
 }
 
 const maxEffect = 1<<16 - 1

@@ -22,13 +22,13 @@ func (f SwizzleClog) tells() string {
 	return "messages to and from " + people(f.Target.Known()) + " are held, one server after another"
 }
 
-func (f SwizzleClog) Fields(v Fields) Fault {
+func (f SwizzleClog) visit(v Fields) Fault {
 	v.Target(&f.Target)
 	v.Duration("step", &f.Step)
 	return f
 }
 
-func (f SwizzleClog) Check() error {
+func (f SwizzleClog) validate() error {
 	switch {
 	case f.Step == 0:
 		return missing("step", "the time from one clog to the next, such as 100ms")
@@ -38,9 +38,9 @@ func (f SwizzleClog) Check() error {
 	return f.Target.required()
 }
 
-func (SwizzleClog) Blocked(*Stage) error { return nil }
+func (SwizzleClog) blocked(*arena) error { return nil }
 
-func (f SwizzleClog) Apply(s *Stage) func() {
+func (f SwizzleClog) apply(s *arena) func() {
 	in, out := s.shuffled(f.Target.Known()), s.shuffled(f.Target.Known())
 	ends := map[sim.NodeID]func(){}
 	over, hit := false, s.hit()
@@ -70,7 +70,7 @@ func (f SwizzleClog) Apply(s *Stage) func() {
 }
 
 // shuffled is the nodes in an order drawn for the fault that is being applied.
-func (s *Stage) shuffled(ids []sim.NodeID) []sim.NodeID {
+func (s *arena) shuffled(ids []sim.NodeID) []sim.NodeID {
 	name := s.name
 	defer func() { s.name = name }()
 	s.name += " order" // apart from the draws of its target, which a recorded plan does not make
@@ -84,9 +84,9 @@ func (s *Stage) shuffled(ids []sim.NodeID) []sim.NodeID {
 
 func (SwizzleClog) serversOnly() {}
 
-func (SwizzleClog) Within(Model) error { return nil }
+func (SwizzleClog) within(Model) error { return nil }
 
-func (SwizzleClog) Weaker() []Fault { return nil }
+func (SwizzleClog) weaker() []Fault { return nil }
 
 func (SwizzleClog) draw(d *dice) Fault {
 	step := grain + d.round(d.span("step", 300*time.Millisecond))

@@ -28,7 +28,7 @@ func (SyncFail) Kind() Kind       { return "sync_fail" }
 func (f SyncFail) String() string { return spell(f) }
 func (f SyncFail) tells() string  { return "syncs to " + f.disks() + " fail" }
 
-func (f SyncFail) Fields(v Fields) Fault {
+func (f SyncFail) visit(v Fields) Fault {
 	v.Int("ppm", &f.PPM)
 	f.Storage.fields(v)
 	v.Word("keeps", &f.Keeps, Some)
@@ -43,23 +43,23 @@ func (f SyncFail) otherwise(field string) string {
 	return f.Storage.otherwise(field)
 }
 
-func (f SyncFail) Check() error {
+func (f SyncFail) validate() error {
 	if f.Keeps != "" && f.Keeps != Some {
 		return outside("keeps", f.Keeps, "%s, or leave it out", Some)
 	}
 	return firstError(checkPPM(f.PPM), f.Storage.check())
 }
 
-func (SyncFail) Blocked(*Stage) error { return nil }
+func (SyncFail) blocked(*arena) error { return nil }
 
-func (f SyncFail) Apply(s *Stage) func() {
+func (f SyncFail) apply(s *arena) func() {
 	return f.disturb(s, sim.DiskRule{SyncFail: uint32(f.PPM), SyncKeeps: f.Keeps == Some})
 }
 
-func (SyncFail) Within(Model) error { return nil }
+func (SyncFail) within(Model) error { return nil }
 func (f SyncFail) stops() Target    { return f.Target }
 
-func (f SyncFail) Weaker() []Fault {
+func (f SyncFail) weaker() []Fault {
 	var out []Fault
 	if f.Keeps != "" {
 		out = append(out, SyncFail{PPM: f.PPM, Storage: f.Storage})

@@ -65,7 +65,7 @@ func (f Terminate) tellsIn(w *sim.World) string {
 	return f.tellsOf(cmp.Or(strings.Join(signals, " and "), "SIGTERM"))
 }
 
-func (f Terminate) Fields(v Fields) Fault {
+func (f Terminate) visit(v Fields) Fault {
 	v.Target(&f.Target)
 	v.Duration("grace", &f.Grace)
 	return f
@@ -75,16 +75,16 @@ func (f Terminate) otherwise(field string) string {
 	return map[string]string{"grace": defaultGrace.String()}[field]
 }
 
-func (f Terminate) Check() error {
+func (f Terminate) validate() error {
 	if f.Grace < 0 || f.Grace > MaxDuration {
 		return outside("grace", f.Grace, "0s … %v", maxDurationText())
 	}
 	return f.Target.required()
 }
 
-func (f Terminate) Blocked(s *Stage) error { return s.allDown(f.Target.Known()) }
+func (f Terminate) blocked(s *arena) error { return s.allDown(f.Target.Known()) }
 
-func (f Terminate) Apply(s *Stage) func() {
+func (f Terminate) apply(s *arena) func() {
 	return onEach(s.up(f.Target.Known()), func(id sim.NodeID) func() {
 		return inTurn([]func(){s.terminate(id, f.Grace), Crash{}.struck(s, id)})
 	})
@@ -92,7 +92,7 @@ func (f Terminate) Apply(s *Stage) func() {
 
 // terminate asks a process to end, and kills it after a grace period, or when heal is called. A Compose service
 // keeps its grace period, and starts again after it.
-func (s *Stage) terminate(id sim.NodeID, grace time.Duration) (heal func()) {
+func (s *arena) terminate(id sim.NodeID, grace time.Duration) (heal func()) {
 	w := s.World
 	stop, isService := stopOf(w, id)
 	if p, ok := w.Node(id).(guests.Process); !ok || !p.Terminate(stop.Signal) {
@@ -123,14 +123,14 @@ func (s *Stage) terminate(id sim.NodeID, grace time.Duration) (heal func()) {
 
 func (f Terminate) stops() Target { return f.Target }
 
-func (Terminate) Within(m Model) error {
+func (Terminate) within(m Model) error {
 	if m.MinDowntime > 0 {
 		return fmt.Errorf("a node may restart at once after SIGTERM, but must stay down for %v", m.MinDowntime)
 	}
 	return nil
 }
 
-func (Terminate) Weaker() []Fault { return nil }
+func (Terminate) weaker() []Fault { return nil }
 
 // draw sometimes kills the process in the middle of its shutdown, unless the grace periods are those of a Compose file.
 func (Terminate) draw(d *dice) Fault {

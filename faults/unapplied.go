@@ -73,7 +73,7 @@ func (r nameReader) Name(field string, v *string) {
 // mean: those whose last part takes the fewest edits to reach.
 func alike(w *sim.World, f Fault) string {
 	var spelled, found []string
-	f.Fields(nameReader{func(*Target) {}, &spelled})
+	f.visit(nameReader{func(*Target) {}, &spelled})
 	if len(spelled) == 0 {
 		return ""
 	}

@@ -31,13 +31,13 @@ func (f Upgrade) tells() string {
 	return people(f.Target.Known()) + verb(f.Target, " is", " are") + " upgraded to " + f.To
 }
 
-func (f Upgrade) Fields(v Fields) Fault {
+func (f Upgrade) visit(v Fields) Fault {
 	v.Target(&f.Target)
 	v.Name("to", &f.To)
 	return f
 }
 
-func (f Upgrade) Check() error {
+func (f Upgrade) validate() error {
 	if f.To == "" {
 		return missing("to", "the build to run from then on, such as v2")
 	}
@@ -59,18 +59,18 @@ func (f Upgrade) fits(w *sim.World) error {
 }
 
 // outdated lists the targets that run, or would run, another build.
-func (f Upgrade) outdated(s *Stage) []sim.NodeID {
+func (f Upgrade) outdated(s *arena) []sim.NodeID {
 	return slices.DeleteFunc(slices.Clone(f.Target.Known()), func(id sim.NodeID) bool { return s.World.Build(id) == f.To })
 }
 
-func (f Upgrade) Blocked(s *Stage) error {
+func (f Upgrade) blocked(s *arena) error {
 	if len(f.outdated(s)) > 0 {
 		return nil
 	}
 	return reason{text: fmt.Sprintf("%s: already on build %s", nodesText(f.Target.Known()), f.To)}
 }
 
-func (f Upgrade) Apply(s *Stage) func() {
+func (f Upgrade) apply(s *arena) func() {
 	return onEach(f.outdated(s), func(id sim.NodeID) func() {
 		w := s.World
 		ours := w.Up(id) || w.Halted(id)
@@ -81,14 +81,14 @@ func (f Upgrade) Apply(s *Stage) func() {
 
 func (f Upgrade) stops() Target { return f.Target }
 
-func (f Upgrade) Within(m Model) error {
+func (f Upgrade) within(m Model) error {
 	if slices.Contains(m.Builds, f.To) {
 		return nil
 	}
 	return fmt.Errorf("to is %s, allowed are %v", f.To, m.Builds)
 }
 
-func (Upgrade) Weaker() []Fault { return nil }
+func (Upgrade) weaker() []Fault { return nil }
 
 func (Upgrade) needs(m Model) []need { return []need{oneOrMore("Builds", m.Builds)} }
 

@@ -19,15 +19,15 @@ func (Wipe) Kind() Kind       { return "wipe" }
 func (f Wipe) String() string { return spell(f) }
 func (f Wipe) tells() string  { return "the disk of " + people(f.Target.Known()) + " is erased" }
 
-func (f Wipe) Fields(v Fields) Fault {
+func (f Wipe) visit(v Fields) Fault {
 	v.Target(&f.Target)
 	return f
 }
 
-func (f Wipe) Check() error       { return f.Target.required() }
-func (Wipe) Blocked(*Stage) error { return nil }
+func (f Wipe) validate() error       { return f.Target.required() }
+func (Wipe) blocked(*arena) error { return nil }
 
-func (f Wipe) Apply(s *Stage) func() {
+func (f Wipe) apply(s *arena) func() {
 	return onEach(f.Target.Known(), func(id sim.NodeID) func() {
 		w := s.World
 		ours := w.Up(id) || w.Halted(id)
@@ -38,7 +38,7 @@ func (f Wipe) Apply(s *Stage) func() {
 
 // restartsIf starts a machine on healing if it is ours to start, unless it has been
 // up since.
-func restartsIf(ours bool, s *Stage, id sim.NodeID) (heal func()) {
+func restartsIf(ours bool, s *arena, id sim.NodeID) (heal func()) {
 	if !ours {
 		return func() {}
 	}
@@ -46,6 +46,6 @@ func restartsIf(ours bool, s *Stage, id sim.NodeID) (heal func()) {
 }
 
 func (f Wipe) stops() Target    { return f.Target }
-func (Wipe) Within(Model) error { return nil }
-func (Wipe) Weaker() []Fault    { return nil }
+func (Wipe) within(Model) error { return nil }
+func (Wipe) weaker() []Fault    { return nil }
 func (Wipe) draw(d *dice) Fault { return Wipe{d.aim(4, 2)} }

@@ -63,7 +63,7 @@ func TestImpossibleSelectionsOfPacketsAreRefused(t *testing.T) {
 		"skip selects a packet":     {Connection: faults.Connection{Skip: 1}, All: true},
 		"cannot be negative":        {Connection: faults.Connection{Skip: -1}},
 	} {
-		if err := f.Check(); err == nil || !strings.Contains(err.Error(), want) {
+		if err := faults.Check(f); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("got %v, want %q", err, want)
 		}
 	}

@@ -22,7 +22,7 @@ type field struct{ name, value, otherwise string }
 // fieldTable describes the fields of a fault that is right as it is.
 func fieldTable(f faults.Fault) string {
 	var l lister
-	f.Fields(&l)
+	faults.Visit(f, &l)
 	var s strings.Builder
 	s.WriteString("| field | value | default | range |\n|---|---|---|---|\n")
 	for _, x := range l.fields {
@@ -61,7 +61,7 @@ func rangeOf(f faults.Fault, name string) string {
 // that field.
 func refused(f faults.Fault, name string, v int64) *faults.FieldError {
 	var e *faults.FieldError
-	if errors.As(f.Fields(&setter{name: name, v: v}).Check(), &e) && e.Field == name {
+	if errors.As(faults.Check(faults.Visit(f, &setter{name: name, v: v})), &e) && e.Field == name {
 		return e
 	}
 	return nil

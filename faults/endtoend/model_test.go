@@ -298,7 +298,7 @@ func TestWeakerFaultsAreSoundAndEndSomewhere(t *testing.T) {
 		for _, e := range drawn(everything(), 5, seed) {
 			f := e.Fault
 			for steps := 0; ; steps++ {
-				weaker := f.Weaker()
+				weaker := faults.Weaker(f)
 				if len(weaker) == 0 {
 					break
 				}
@@ -306,10 +306,10 @@ func TestWeakerFaultsAreSoundAndEndSomewhere(t *testing.T) {
 					t.Fatalf("%v can be weakened for ever", e.Fault)
 				}
 				for _, g := range weaker {
-					if err := g.Check(); err != nil || g.Kind() != f.Kind() {
+					if err := faults.Check(g); err != nil || g.Kind() != f.Kind() {
 						t.Fatalf("%v weakened is %v: %v", f, g, err)
 					}
-					if within := f.Within(everything()); within == nil && g.Within(everything()) != nil && g.Kind() != "crash" {
+					if within := faults.Within(f, everything()); within == nil && faults.Within(g, everything()) != nil && g.Kind() != "crash" {
 						t.Fatalf("%v is within the model, weakened to %v it is not", f, g)
 					}
 				}

@@ -20,7 +20,7 @@ var (
 func inPlanTerms(f faults.Fault, doc string) string {
 	doc = strings.TrimPrefix(strings.TrimSpace(doc), reflect.TypeOf(f).Name())
 	var l lister
-	f.Fields(&l)
+	faults.Visit(f, &l)
 	for _, x := range l.fields {
 		goName := `(?i:` + strings.ReplaceAll(x.name, "_", "") + `)`
 		doc = regexp.MustCompile(`\b`+goName+`(: \w+|\.\w+)?\b`).ReplaceAllStringFunc(doc, func(s string) string {

@@ -41,7 +41,7 @@ func TestFaultsPrintAsTheyAreWritten(t *testing.T) {
 		if got := f.String(); got != want {
 			t.Errorf("it prints as %s, want %s", got, want)
 		}
-		if err := f.Check(); err != nil {
+		if err := faults.Check(f); err != nil {
 			t.Errorf("%s: %v", want, err)
 		}
 	}
@@ -54,7 +54,7 @@ func TestKindsAreKnownByName(t *testing.T) {
 			t.Errorf("OfKind(%s) is %v, %v", k, f, ok)
 		}
 		var field *faults.FieldError
-		if err := f.Check(); err != nil && (!errors.As(err, &field) || field.Got != "" || field.Why != "") {
+		if err := faults.Check(f); err != nil && (!errors.As(err, &field) || field.Got != "" || field.Why != "") {
 			t.Errorf("the zero %s: %v; want which field is missing, or nothing if it needs none", k, err)
 		}
 	}

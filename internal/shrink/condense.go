@@ -69,7 +69,7 @@ func (s *searcher) condensed(d *dice, widenable []faults.Kind) (p faults.Plan, r
 		e := pool[d.below(len(pool))]
 		records += uint64(1 + d.below(shortGap<<d.below(5)))
 		e = faults.Entry{Fault: faults.Forget(e.Fault), After: sim.Identity{Subject: sim.OfRecord, K: records}, For: e.For}
-		if wide := faults.Retarget(e.Fault, everyone); widen && slices.Contains(widenable, wide.Kind()) && wide.Check() == nil {
+		if wide := faults.Retarget(e.Fault, everyone); widen && slices.Contains(widenable, wide.Kind()) && faults.Check(wide) == nil {
 			e.Fault = wide
 		}
 		p.Faults = append(p.Faults, e)

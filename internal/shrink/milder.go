@@ -28,7 +28,7 @@ func milder(e faults.Entry) []faults.Entry {
 		plain.Moment = faults.Moment{}
 		out = append(out, plain)
 	}
-	for _, f := range append(onSingleClocks(e.Fault), e.Fault.Weaker()...) {
+	for _, f := range append(onSingleClocks(e.Fault), faults.Weaker(e.Fault)...) {
 		weaker := e
 		weaker.Fault = f
 		out = append(out, weaker)

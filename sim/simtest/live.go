@@ -88,5 +88,5 @@ func (l *Live) checkExempt(servers int) error {
 // excludesPowerLoss reports whether the test has a fault model in which no crash loses all unsynced data.
 func (c Config) excludesPowerLoss() bool {
 	m := c.Faults
-	return len(m.Kinds) > 0 && (!m.Allows("crash") || faults.Crash{Model: sim.LoseAll}.Within(m) != nil)
+	return len(m.Kinds) > 0 && (!m.Allows("crash") || faults.Within(faults.Crash{Model: sim.LoseAll}, m) != nil)
 }

@@ -9,7 +9,6 @@ import (
 	"strings"
 	"time"
 
-	"distsim/faults"
 	"distsim/internal/text/escape"
 	"distsim/internal/text/spelling"
 )
@@ -220,7 +219,7 @@ func nearest(typed string, words []string) int {
 		if len(typed) > 2*len(k)+16 { // far, and slow to compare
 			continue
 		}
-		if d := faults.Distance(strings.ToLower(typed), strings.ToLower(k)); d < best {
+		if d := spelling.Distance(strings.ToLower(typed), strings.ToLower(k)); d < best {
 			best, at = d, i
 		}
 	}

@@ -110,7 +110,7 @@ func (f *fields) fault() faults.Fault {
 			continue
 		}
 		in := f.d.mapping(n, kind)
-		out = proto.Fields(filler{in, proto})
+		out = faults.Visit(proto, filler{in, proto})
 		in.done()
 	}
 	if out == nil {

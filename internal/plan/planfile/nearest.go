@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"distsim/faults"
+	"distsim/internal/text/spelling"
 )
 
 // suggestion is a hint to a known name that looks like the one written, else to
@@ -28,7 +28,7 @@ func nearest(word string, known []string) string {
 	}
 	best, least := "", max(1, min(len(word), 20)/2)+1
 	for _, k := range known {
-		if d := faults.Distance(strings.ToLower(word), k); d < least {
+		if d := spelling.Distance(strings.ToLower(word), k); d < least {
 			best, least = k, d
 		}
 	}

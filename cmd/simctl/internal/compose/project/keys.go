@@ -8,7 +8,7 @@ import (
 
 	"go.yaml.in/yaml/v4"
 
-	"distsim/faults"
+	"distsim/internal/text/spelling"
 )
 
 // A treatment is what becomes of a key.
@@ -170,7 +170,7 @@ func (s source) keeps(path []string, value *yaml.Node) bool {
 // resemblesXSim reports whether an extension has nearly the name of x-sim, and one of its keys.
 func resemblesXSim(path []string, value *yaml.Node) bool {
 	parent, name := path[:len(path)-1], path[len(path)-1]
-	if len(name) > 8 || faults.Distance(strings.ToLower(name), "x-sim") > 1 {
+	if len(name) > 8 || spelling.Distance(strings.ToLower(name), "x-sim") > 1 {
 		return false
 	}
 	for key := range pairs(value) {
@@ -221,7 +221,7 @@ func didYouMean(word string, known []string) string {
 	word = strings.ToLower(word[:min(len(word), 40)])
 	best, least := "", min(len(word), 12)/3+2
 	for _, candidate := range known {
-		if distance := faults.Distance(word, candidate); distance < least {
+		if distance := spelling.Distance(word, candidate); distance < least {
 			best, least = candidate, distance
 		}
 	}
