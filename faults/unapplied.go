@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"distsim/internal/text/spelling"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
@@ -84,7 +85,7 @@ func alike(w *sim.World, f Fault) string {
 				return "" // there is one, elsewhere
 			}
 			last := strings.ToLower(lastOf(s))
-			d := Distance(last, strings.ToLower(lastOf(n.Name)))
+			d := spelling.Distance(last, strings.ToLower(lastOf(n.Name)))
 			if d > len(last)/3 || len(found) > 0 && d > least {
 				continue
 			}

@@ -9,6 +9,7 @@ import (
 
 	"distsim/checker"
 	"distsim/faults"
+	"distsim/internal/hunt/engine"
 	"distsim/internal/run"
 	"distsim/scenarios"
 	"distsim/sim"
@@ -18,7 +19,7 @@ import (
 func TestHuntElsewhereFails(t *testing.T) {
 	lost := errors.New("the other process has ended")
 	s := &scenarios.Scenario{Name: "far", Elsewhere: func(faults.Plan, run.Options) (*run.Result, error) { return nil, lost }}
-	hunt := scenarios.Hunt{Scenario: s, From: 1, To: 9, Workers: 2}
+	hunt := engine.Hunt{Scenario: s, From: 1, To: 9, Workers: 2}
 	if r, err := hunt.Run(context.Background()); !errors.Is(err, lost) {
 		t.Errorf("got %+v and %v, want the error of the other process", r, err)
 	}
@@ -41,7 +42,7 @@ func TestHuntElsewhereTellsAChangedProgramFromOtherGuests(t *testing.T) {
 			r.Build = fmt.Sprint(c.build(plan.Seed, runs))
 			return r, err
 		}
-		hunt := scenarios.Hunt{Scenario: s, From: 1, To: 9, Workers: 1}
+		hunt := engine.Hunt{Scenario: s, From: 1, To: 9, Workers: 1}
 		if _, err := hunt.Run(t.Context()); fmt.Sprint(err) != c.want {
 			t.Errorf("%s: got the error %v, want %s", name, err, c.want)
 		}
@@ -89,7 +90,7 @@ func TestPrograms(t *testing.T) {
 		t.Errorf("an enumeration without progress: %+v, %v", r, err)
 	}
 
-	hunt := scenarios.Hunt{Scenario: find("split-brain"), From: 1, To: 4, Declared: 2}
+	hunt := engine.Hunt{Scenario: find("split-brain"), From: 1, To: 4, Declared: 2}
 	r, err := hunt.Run(context.Background())
 	if err != nil || len(r.Seen) != 2 || r.Declared != 4 {
 		t.Errorf("Hunt.Declared is 2: %d of %d runs are listed, %v", len(r.Seen), r.Declared, err)

@@ -9,6 +9,7 @@ import (
 	"distsim/faults"
 	"distsim/internal/dev/sweep"
 	"distsim/internal/dev/testlevel"
+	"distsim/internal/hunt/engine"
 	"distsim/internal/run"
 	"distsim/internal/shrink"
 	"distsim/internal/shrink/reduce"
@@ -53,12 +54,12 @@ func firstFailing(t *testing.T, s *Scenario, base uint64) *Run {
 var shrinkings sync.Map
 
 // shrinkOnce shrinks a run of firstFailing. Tests that ask for the same share the result.
-func shrinkOnce(s *Scenario, failing *Run, property string, keepClients bool) (*Shrunk, error) {
+func shrinkOnce(s *Scenario, failing *Run, property string, keepClients bool) (*engine.Shrunk, error) {
 	key := [...]any{s.Name, failing.Plan.Seed, property, keepClients}
-	once, _ := shrinkings.LoadOrStore(key, sync.OnceValues(func() (*Shrunk, error) {
+	once, _ := shrinkings.LoadOrStore(key, sync.OnceValues(func() (*engine.Shrunk, error) {
 		return s.Shrink(failing.Result, property, reduce.Options{KeepClients: keepClients})
 	}))
-	return once.(func() (*Shrunk, error))()
+	return once.(func() (*engine.Shrunk, error))()
 }
 
 // The earliest violation of every broken scenario is shrunk to what a person can take in at a glance, from

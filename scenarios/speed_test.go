@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"distsim/internal/dev/bench"
+	"distsim/internal/hunt/engine"
 )
 
 // BenchmarkEvent is what an event costs in a hunt, with all checks, over one of the frozen loop.
@@ -14,7 +15,7 @@ func BenchmarkEvent(b *testing.B) {
 		b.Run(name, func(b *testing.B) {
 			s, _ := Find(All(), name)
 			bench.InTurns(b, bench.Lane{Name: "hunt", Turn: func(int) int {
-				h := Hunt{Scenario: s, From: 1, To: seeds, Workers: 1}
+				h := engine.Hunt{Scenario: s, From: 1, To: seeds, Workers: 1}
 				r, err := h.Run(b.Context())
 				if err != nil || r.Ran != seeds {
 					b.Fatalf("%+v, %v", r, err)

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"distsim/checker"
+	"distsim/internal/hunt/engine"
 	"distsim/scenarios"
 	"distsim/sim"
 )
@@ -34,10 +35,10 @@ func TestHuntWithARunThatNeverEnds(t *testing.T) {
 		},
 	}
 	var told []uint64
-	var last scenarios.HuntState
-	hunt := scenarios.Hunt{Scenario: s, From: 1, To: 9, Workers: 2, Keep: true, For: 100 * time.Millisecond, Patience: time.Millisecond, Every: time.Millisecond,
-		Found: func(x scenarios.Failure, _ bool) { told = append(told, x.Seed) },
-		Save:  func(state scenarios.HuntState) { last = state }}
+	var last engine.HuntState
+	hunt := engine.Hunt{Scenario: s, From: 1, To: 9, Workers: 2, Keep: true, For: 100 * time.Millisecond, Patience: time.Millisecond, Every: time.Millisecond,
+		Found: func(x engine.Failure, _ bool) { told = append(told, x.Seed) },
+		Save:  func(state engine.HuntState) { last = state }}
 	r, err := hunt.Run(context.Background())
 	if err != nil {
 		t.Fatal(err)
@@ -54,7 +55,7 @@ func TestAShortHuntRunsItsFirstSeed(t *testing.T) {
 	late, cancel := context.WithDeadline(t.Context(), time.Time{})
 	defer cancel()
 	s, _ := scenarios.Find(scenarios.All(), "split-brain-quorum")
-	rep, err := (&scenarios.Hunt{Scenario: s, From: 1, To: 9, Workers: 2, For: time.Millisecond}).Run(late)
+	rep, err := (&engine.Hunt{Scenario: s, From: 1, To: 9, Workers: 2, For: time.Millisecond}).Run(late)
 	if err != nil || rep.Ran != 1 {
 		t.Errorf("got %+v and %v, want one seed", rep, err)
 	}

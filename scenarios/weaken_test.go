@@ -12,6 +12,7 @@ import (
 
 	"distsim/internal/dev/sweep"
 	"distsim/internal/dev/testlevel"
+	"distsim/internal/hunt/engine"
 	"distsim/internal/hunt/weaken"
 )
 
@@ -38,7 +39,7 @@ func TestWeakeningsAreNamed(t *testing.T) {
 func weakened(t *testing.T, name string, from, to uint64, only ...string) *weaken.Report {
 	t.Helper()
 	s, _ := Find(All(), name)
-	w := Weaken{Scenario: s, Only: only, From: from, To: to, Workers: 2}
+	w := engine.Weaken{Scenario: s, Only: only, From: from, To: to, Workers: 2}
 	r, err := w.Run(context.Background())
 	if err != nil {
 		t.Fatal(err)

@@ -10,6 +10,7 @@ import (
 	"strconv"
 	"strings"
 
+	"distsim/internal/hunt/engine"
 	"distsim/internal/text/limited"
 	"distsim/scenarios"
 )
@@ -118,10 +119,10 @@ func (p *Patch) Settings() []string {
 func (p *Patch) checkScenario(known []*scenarios.Scenario) error {
 	s, ok := scenarios.Find(known, p.Scenario)
 	if !ok {
-		return p.wrong(p.lines["Scenario"], "there is no scenario %q%s", p.Scenario, scenarios.Suggest(p.Scenario, scenarios.Names(known)))
+		return p.wrong(p.lines["Scenario"], "there is no scenario %q%s", p.Scenario, engine.Suggest(p.Scenario, engine.Names(known)))
 	}
 	_, err := s.Resolve(p.Set)
-	var of *scenarios.ParamError
+	var of *engine.ParamError
 	switch {
 	case errors.As(err, &of):
 		return p.wrong(p.lines["Set "+of.Name], "%w", err)

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"distsim/internal/hunt/engine"
 	"distsim/scenarios"
 )
 
@@ -38,7 +39,7 @@ func (p *Patch) readLine(n int, line string) error {
 	case !ok:
 		return p.wrong(n, "%q is not a header line (want KEY: VALUE, of %s)", line, strings.Join(keys[:], ", "))
 	case !slices.Contains(keys[:], key):
-		return p.wrong(n, "there is no key %q%s", key, scenarios.Suggest(key, keys[:]))
+		return p.wrong(n, "there is no key %q%s", key, engine.Suggest(key, keys[:]))
 	case value == "":
 		return p.wrong(n, "%s has no value", key)
 	case p.lines[key] != 0 && key != "Set":

@@ -9,8 +9,8 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/guests"
+	"distsim/internal/hunt/engine"
 	"distsim/internal/run"
-	"distsim/scenarios"
 )
 
 // startRecords is about as long as a few native programs take to load their libraries and modules.
@@ -19,7 +19,7 @@ const startRecords = 5000
 // Of returns what the guests of a hunt add to run.BuildID; "" if it has none. Where there may be some, it builds the
 // world of the first seed and runs one event. With native programs it runs on, to learn what they read as they start,
 // and so it does with guests that are known only once they boot.
-func Of(h *scenarios.Hunt) (string, error) {
+func Of(h *engine.Hunt) (string, error) {
 	if !guests.Linked && h.Scenario.Elsewhere == nil {
 		return "", nil
 	}

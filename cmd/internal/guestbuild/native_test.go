@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"distsim/cmd/internal/guestbuild"
+	"distsim/internal/hunt/engine"
 	"distsim/scenarios"
 	"distsim/sim"
 	"distsim/sim/guest"
@@ -24,7 +25,7 @@ func TestTheBuildCoversWhatNativeProgramsRead(t *testing.T) {
 		if err := os.WriteFile(file, []byte(content), 0o644); err != nil {
 			t.Fatal(err)
 		}
-		build, err := guestbuild.Of(&scenarios.Hunt{Scenario: s, From: 1})
+		build, err := guestbuild.Of(&engine.Hunt{Scenario: s, From: 1})
 		if err != nil {
 			t.Fatal(err)
 		}

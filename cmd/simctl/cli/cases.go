@@ -7,6 +7,7 @@ import (
 
 	"distsim/cmd/simctl/internal/subject"
 	"distsim/internal/files"
+	"distsim/internal/hunt/engine"
 	"distsim/internal/text/phrase"
 	"distsim/scenarios"
 )
@@ -40,7 +41,7 @@ func (a *app) cases(ctx context.Context, s *scenarios.Scenario, f *runFlags) err
 }
 
 // saveCase writes the plan of a case in which a property was broken, and says of which.
-func (a *app) saveCase(s *scenarios.Scenario, r *scenarios.CasesReport, out *files.Out) error {
+func (a *app) saveCase(s *scenarios.Scenario, r *engine.CasesReport, out *files.Out) error {
 	if out == nil {
 		return nil
 	}
@@ -57,7 +58,7 @@ func (a *app) saveCase(s *scenarios.Scenario, r *scenarios.CasesReport, out *fil
 	return saveRun(out, run)
 }
 
-func (a *app) showCases(r *scenarios.CasesReport) {
+func (a *app) showCases(r *engine.CasesReport) {
 	a.showBroken(r)
 	var head []any
 	for _, p := range r.Families[0].Params {
@@ -71,7 +72,7 @@ func (a *app) showCases(r *scenarios.CasesReport) {
 }
 
 // casesVerdict is the verdict on an exhaustive search.
-func casesVerdict(r *scenarios.CasesReport) verdict {
+func casesVerdict(r *engine.CasesReport) verdict {
 	var all, failing uint64
 	for i := range r.Families {
 		f := &r.Families[i]
@@ -84,7 +85,7 @@ func casesVerdict(r *scenarios.CasesReport) verdict {
 	return verdict{exit: r.Exit(), expected: true, reason: "violations in " + phrase.Thousands(failing) + " of " + cases}
 }
 
-func familyCells(f *scenarios.FamilyCases) []any {
+func familyCells(f *engine.FamilyCases) []any {
 	var out []any
 	for _, p := range f.Params {
 		out = append(out, p.Text)
@@ -112,7 +113,7 @@ func atMost(n int) string {
 }
 
 // showBroken tells of each property that was broken, and how first.
-func (a *app) showBroken(r *scenarios.CasesReport) {
+func (a *app) showBroken(r *engine.CasesReport) {
 	for i := range r.Families {
 		f := &r.Families[i]
 		for _, p := range f.Properties {

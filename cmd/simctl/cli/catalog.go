@@ -7,6 +7,7 @@ import (
 
 	"github.com/jedib0t/go-pretty/v6/text"
 
+	"distsim/internal/hunt/engine"
 	"distsim/scenarios"
 )
 
@@ -123,7 +124,7 @@ func catalog(chosen []*scenarios.Scenario, asked string, width int) string {
 		s.add(family)
 		sections[problem] = s
 	}
-	for _, problem := range append(scenarios.Problems(), "") {
+	for _, problem := range append(engine.Problems(), "") {
 		b.WriteString(page.section(sectionTitle(problem, b.Len() > 0), sections[problem]))
 	}
 	return b.String() + page.legend()

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"unicode/utf8"
 
+	"distsim/internal/hunt/engine"
 	"distsim/scenarios"
 )
 
@@ -28,7 +29,7 @@ func TestListFitsEightyColumns(t *testing.T) {
 			t.Errorf("%s has %d lines, want 1", s.Name, listed[s.Name])
 		}
 	}
-	for _, problem := range scenarios.Problems() {
+	for _, problem := range engine.Problems() {
 		heading, _, _ := strings.Cut(simctl(t, "list", "--problem", problem).stdout, "\n")
 		if !strings.HasPrefix(heading, problem+": ") || len(heading) <= len(problem)+10 {
 			t.Errorf("the heading %q does not explain %s", heading, problem)

@@ -11,7 +11,7 @@ import (
 
 	"distsim/cmd/simctl/internal/exercise"
 	"distsim/cmd/simctl/internal/lab"
-	"distsim/scenarios"
+	"distsim/internal/hunt/engine"
 )
 
 func (a *app) exercise() *cobra.Command {
@@ -45,7 +45,7 @@ func unknownExerciseCommand(cmd *cobra.Command, typed string) error {
 	if _, err := exercise.Find(typed); err == nil {
 		return fmt.Errorf("to start this exercise: simctl exercise new %s", typed)
 	}
-	return fmt.Errorf("simctl exercise has no command %q%s", typed, scenarios.Suggest(typed, []string{"new", "hint", "check"}))
+	return fmt.Errorf("simctl exercise has no command %q%s", typed, engine.Suggest(typed, []string{"new", "hint", "check"}))
 }
 
 func (a *app) listExercises(asJSON bool) error {

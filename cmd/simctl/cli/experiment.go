@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"distsim/cmd/simctl/internal/subject"
+	"distsim/internal/hunt/engine"
 	"distsim/scenarios"
 )
 
@@ -41,7 +42,7 @@ func experimentFlags(s *scenarios.Scenario, f *runFlags) error {
 	return nil
 }
 
-func (a *app) showExperiment(r *scenarios.VaryReport) {
+func (a *app) showExperiment(r *engine.VaryReport) {
 	a.out.printf("\nMeasured: %s\n", printable(strings.Join(r.Measures, ", ")))
 	t := a.sheet(heading(r)...)
 	columns := len(columnsOf(&r.Rows[0].Spread)) // of the first measure
@@ -62,12 +63,12 @@ func (a *app) showExperiment(r *scenarios.VaryReport) {
 }
 
 // passNote says why the first row whose measure is above 0 passes; "" if it does not.
-func passNote(r *scenarios.VaryReport) string {
+func passNote(r *engine.VaryReport) string {
 	if r.Threshold == nil || r.Threshold.From == nil {
 		return ""
 	}
 	from := *r.Threshold.From
-	i := slices.IndexFunc(r.Rows, func(row scenarios.VaryRow) bool { return row.Value == from })
+	i := slices.IndexFunc(r.Rows, func(row engine.VaryRow) bool { return row.Value == from })
 	if rowVerdict(r.Rows[i].Hunt) != verdictPass {
 		return ""
 	}
@@ -75,7 +76,7 @@ func passNote(r *scenarios.VaryReport) string {
 }
 
 // thresholdWords says where the first measure leaves 0.
-func thresholdWords(r *scenarios.VaryReport) string {
+func thresholdWords(r *engine.VaryReport) string {
 	t := r.Threshold
 	switch {
 	case t.From == nil && t.Zero == nil:
@@ -93,7 +94,7 @@ func thresholdWords(r *scenarios.VaryReport) string {
 
 // heading names the columns of an experiment. The first measure has all its ranks, the
 // others their p50; a ratio is one figure.
-func heading(r *scenarios.VaryReport) []any {
+func heading(r *engine.VaryReport) []any {
 	first := r.Rows[0]
 	out := []any{r.Param, "runs", "never"}
 	_, ranked := first.Ranks()
@@ -124,7 +125,7 @@ func heading(r *scenarios.VaryReport) []any {
 
 // cells are a row of an experiment, under a heading with so many columns for the first
 // measure.
-func cells(row scenarios.VaryRow, columns int, tails bool) []any {
+func cells(row engine.VaryRow, columns int, tails bool) []any {
 	out := []any{row.Value, row.Runs, row.Never}
 	for _, text := range columnsOf(&row.Spread)[:columns] {
 		out = append(out, text)
@@ -143,7 +144,7 @@ func cells(row scenarios.VaryRow, columns int, tails bool) []any {
 }
 
 // rowVerdict is the verdict on the runs of one row, with the reason if it is unexpected.
-func rowVerdict(rep *scenarios.HuntReport) string {
+func rowVerdict(rep *engine.HuntReport) string {
 	v := huntVerdict(rep, rep.Internals().Sweep().Verdict())
 	if v.exit == exitOK || rep.Interrupted {
 		return v.word()
@@ -152,7 +153,7 @@ func rowVerdict(rep *scenarios.HuntReport) string {
 }
 
 // experimentVerdict is the verdict on all rows together.
-func experimentVerdict(r *scenarios.VaryReport) verdict {
+func experimentVerdict(r *engine.VaryReport) verdict {
 	var worst verdict
 	for _, row := range r.Rows {
 		if v := huntVerdict(row.Hunt, row.Hunt.Internals().Sweep().Verdict()); v.exit > worst.exit || worst.exit == exitOK && v.expected {

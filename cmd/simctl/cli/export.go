@@ -13,6 +13,7 @@ import (
 	"distsim/cmd/simctl/internal/failure"
 	"distsim/cmd/simctl/internal/subject"
 	"distsim/internal/files"
+	"distsim/internal/hunt/engine"
 	"distsim/scenarios"
 	"distsim/sim/history/ops"
 )
@@ -148,7 +149,7 @@ func formatOf(name string) (export.Format, error) {
 	if name == "" {
 		return export.Format{}, errors.New("--format is required; choose one of these:\n" + strings.TrimSuffix(formatList(), "\n"))
 	}
-	return export.Format{}, fmt.Errorf("unknown format %q%s; the formats are:\n%s", name, scenarios.Suggest(name, formatNames()), strings.TrimSuffix(formatList(), "\n"))
+	return export.Format{}, fmt.Errorf("unknown format %q%s; the formats are:\n%s", name, engine.Suggest(name, formatNames()), strings.TrimSuffix(formatList(), "\n"))
 }
 
 func formatNames() []string {

@@ -12,6 +12,7 @@ import (
 	"distsim/cmd/simctl/internal/failure"
 	"distsim/cmd/simctl/internal/subject"
 	"distsim/internal/hunt"
+	"distsim/internal/hunt/engine"
 	"distsim/scenarios"
 )
 
@@ -47,8 +48,8 @@ func (k Kit) GoTest(ctx context.Context, name string, parallel int) (projects.Te
 }
 
 // Hunt is simctl's hunt command. prepare gives each hunt a Crew, which must keep its own journal.
-func (k Kit) Hunt(prepare func(context.Context, *scenarios.Hunt) error) *cobra.Command {
-	cmd := k.a.huntCommand(subject.Fleet, func(ctx context.Context, s *subject.Subject, h *scenarios.Hunt, f *huntFlags) error {
+func (k Kit) Hunt(prepare func(context.Context, *engine.Hunt) error) *cobra.Command {
+	cmd := k.a.huntCommand(subject.Fleet, func(ctx context.Context, s *subject.Subject, h *engine.Hunt, f *huntFlags) error {
 		if f.resume {
 			return errors.New("--resume: use '" + k.a.env.Program + " resume ID'; '" + k.a.env.Program + " status' lists the hunts")
 		}
@@ -73,7 +74,7 @@ func (k Kit) Hunt(prepare func(context.Context, *scenarios.Hunt) error) *cobra.C
 }
 
 // Report makes a command run the hunt that open finds for its argument, and print it as hunt does.
-func (k Kit) Report(cmd *cobra.Command, open func(ctx context.Context, id string) (*scenarios.Hunt, error)) *cobra.Command {
+func (k Kit) Report(cmd *cobra.Command, open func(ctx context.Context, id string) (*engine.Hunt, error)) *cobra.Command {
 	f := &huntFlags{workers: defaultWorkers()}
 	f.addOutput(cmd)
 	cmd.Args = exactArgs("hunt's ID")
@@ -97,7 +98,7 @@ func (k Kit) Report(cmd *cobra.Command, open func(ctx context.Context, id string
 }
 
 // chase runs a hunt whose crew keeps its own journal. prepare may be nil, and is not called if a saved plan ends the hunt.
-func (k Kit) chase(ctx context.Context, plans *failure.Finds, f *huntFlags, prepare func(context.Context, *scenarios.Hunt) error) error {
+func (k Kit) chase(ctx context.Context, plans *failure.Finds, f *huntFlags, prepare func(context.Context, *engine.Hunt) error) error {
 	h := plans.Hunt
 	err := k.a.tryPlans(ctx, plans, f)
 	if err == nil && prepare != nil && (h.Keep || !slices.ContainsFunc(h.Simctl.Plans, hunt.SavedPlan.Fails)) {

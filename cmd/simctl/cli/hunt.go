@@ -20,6 +20,7 @@ import (
 	"distsim/internal/doubt"
 	"distsim/internal/files"
 	"distsim/internal/hunt"
+	"distsim/internal/hunt/engine"
 	"distsim/internal/text/shell"
 	"distsim/scenarios"
 )
@@ -68,7 +69,7 @@ type huntFlags struct {
 }
 
 // hunter carries out a hunt whose flags have been checked.
-type hunter func(context.Context, *subject.Subject, *scenarios.Hunt, *huntFlags) error
+type hunter func(context.Context, *subject.Subject, *engine.Hunt, *huntFlags) error
 
 func (a *app) hunt() *cobra.Command { return a.huntCommand(0, a.huntHere) }
 
@@ -290,13 +291,13 @@ func (a *app) huntFor(ctx context.Context, what subject.Ref, f *huntFlags, by hu
 	return by(ctx, p.Subject, f.hunt(p.Subject), f)
 }
 
-func (f *huntFlags) hunt(s *subject.Subject) *scenarios.Hunt {
-	return &scenarios.Hunt{Scenario: s.Scenario.Accepting(f.accept), Params: f.set, From: f.seeds.from, To: f.seeds.to, For: f.limit,
+func (f *huntFlags) hunt(s *subject.Subject) *engine.Hunt {
+	return &engine.Hunt{Scenario: s.Scenario.Accepting(f.accept), Params: f.set, From: f.seeds.from, To: f.seeds.to, For: f.limit,
 		Workers: f.workers, Keep: f.keep, Declared: max(f.seen, listedDeclared), Drawn: f.shape == drawnShape, BlackBox: f.blackBox}
 }
 
 // huntHere hunts in this process, with a journal.
-func (a *app) huntHere(ctx context.Context, s *subject.Subject, h *scenarios.Hunt, f *huntFlags) error {
+func (a *app) huntHere(ctx context.Context, s *subject.Subject, h *engine.Hunt, f *huntFlags) error {
 	plans := f.finds(s, h)
 	rep, end, err := a.runHunt(ctx, plans, f)
 	if err != nil {
@@ -306,7 +307,7 @@ func (a *app) huntHere(ctx context.Context, s *subject.Subject, h *scenarios.Hun
 }
 
 // runHunt runs the saved plans and the seeds. end is to be told whether something is left to resume.
-func (a *app) runHunt(ctx context.Context, plans *failure.Finds, f *huntFlags) (rep *scenarios.HuntReport, end func(unfinished bool), err error) {
+func (a *app) runHunt(ctx context.Context, plans *failure.Finds, f *huntFlags) (rep *engine.HuntReport, end func(unfinished bool), err error) {
 	s, h, identity := plans.Subject, plans.Hunt, f.identity(a, plans.Subject)
 	h.Simctl = hunt.Options{CPU: f.cpu, Meter: a.env.Meter, NoFaults: f.noFaults, Counts: f.counts, Notef: a.env.Notef, Gaps: f.seeds.gaps, Shard: f.shard, OnlyMatrix: f.shard.IsValid() && f.cpu.Default}
 	if f.resume {
@@ -330,7 +331,7 @@ func (a *app) runHunt(ctx context.Context, plans *failure.Finds, f *huntFlags) (
 }
 
 // reportHunt does what the flags say with the failures, and prints the report.
-func (a *app) reportHunt(ctx context.Context, plans *failure.Finds, rep *scenarios.HuntReport, f *huntFlags, end func(unfinished bool)) error {
+func (a *app) reportHunt(ctx context.Context, plans *failure.Finds, rep *engine.HuntReport, f *huntFlags, end func(unfinished bool)) error {
 	f.nameShard(plans.Subject, rep)
 	var failed error
 	if err := plans.Finish(rep); err != nil {
@@ -349,7 +350,7 @@ func (a *app) reportHunt(ctx context.Context, plans *failure.Finds, rep *scenari
 	return cmp.Or(failed, err)
 }
 
-func (a *app) sweep(ctx context.Context, s *subject.Subject, h *scenarios.Hunt, f *huntFlags) (*scenarios.HuntReport, error) {
+func (a *app) sweep(ctx context.Context, s *subject.Subject, h *engine.Hunt, f *huntFlags) (*engine.HuntReport, error) {
 	step := f.shard.Step()
 	total := (f.seeds.count() + step - 1) / step
 	if f.cpu.Default {
@@ -412,7 +413,7 @@ func (f *huntFlags) identity(a *app, s *subject.Subject) string {
 }
 
 // nameShard lets merge refuse the shards of different hunts. Those of a project are compared by their servers and cells.
-func (f *huntFlags) nameShard(s *subject.Subject, rep *scenarios.HuntReport) {
+func (f *huntFlags) nameShard(s *subject.Subject, rep *engine.HuntReport) {
 	if len(rep.Shards) > 0 && s.Project == nil {
 		words, parameters := s.HuntArgs(scenarios.Values(f.set), f.shape == drawnShape)
 		rep.Shards[0].Hunt = fmt.Sprintf("%.4x", sha256.Sum256(fmt.Append(nil, words, parameters, f.blackBox)))
@@ -423,14 +424,14 @@ func (f *huntFlags) nameShard(s *subject.Subject, rep *scenarios.HuntReport) {
 }
 
 // finds lets a hunt write the plans of its failures as it finds them.
-func (f *huntFlags) finds(s *subject.Subject, h *scenarios.Hunt) *failure.Finds {
+func (f *huntFlags) finds(s *subject.Subject, h *engine.Hunt) *failure.Finds {
 	plans := &failure.Finds{Subject: s, Hunt: h, Dir: f.out, HTML: f.html, Declared: f.seen, Announce: s.Project != nil}
 	h.Found = plans.Found
 	return plans
 }
 
 // processFinds carries out --shrink and --html.
-func (a *app) processFinds(ctx context.Context, plans *failure.Finds, rep *scenarios.HuntReport, f *huntFlags) error {
+func (a *app) processFinds(ctx context.Context, plans *failure.Finds, rep *engine.HuntReport, f *huntFlags) error {
 	label, unit := "pages", "run"
 	if f.shrink {
 		label, unit = "shrink "+plans.Subject.Label, "plan"

@@ -9,6 +9,7 @@ import (
 	"distsim/cmd/simctl/internal/subject"
 	"distsim/faults"
 	"distsim/internal/explain/outline"
+	"distsim/internal/hunt/engine"
 	"distsim/internal/run"
 	"distsim/internal/shrink/reduce"
 	"distsim/scenarios"
@@ -19,7 +20,7 @@ const firstBudget = 3_000_000
 
 // explainFirst shrinks the first failure of a hunt, unless --shrink has, and returns its outline; "" if it has none.
 // The report of a test has its own outlines.
-func (a *app) explainFirst(ctx context.Context, plans *failure.Finds, rep *scenarios.HuntReport, f *huntFlags) string {
+func (a *app) explainFirst(ctx context.Context, plans *failure.Finds, rep *engine.HuntReport, f *huntFlags) string {
 	if !f.explains || f.json || rep.Test != nil || len(rep.Causes) == 0 || a.interrupted() {
 		return ""
 	}

@@ -14,12 +14,12 @@ import (
 	"distsim/cmd/simctl/internal/stress/gotest"
 	"distsim/cmd/simctl/internal/subject"
 	"distsim/internal/explain/outline"
+	"distsim/internal/hunt/engine"
 	"distsim/internal/text/escape"
-	"distsim/scenarios"
 )
 
 // writeJUnit carries out --junit. The hunt is one test case, and each cause of failures is another.
-func (a *app) writeJUnit(s *subject.Subject, rep *scenarios.HuntReport, v verdict, t *testReport, f *huntFlags) error {
+func (a *app) writeJUnit(s *subject.Subject, rep *engine.HuntReport, v verdict, t *testReport, f *huntFlags) error {
 	if f.junit == nil {
 		return nil
 	}
@@ -30,7 +30,7 @@ func (a *app) writeJUnit(s *subject.Subject, rep *scenarios.HuntReport, v verdic
 		whole.Action = gotest.Fail
 	}
 	suite := gotest.Result{Name: s.Label, Action: whole.Action, Elapsed: whole.Elapsed, Tests: []gotest.Result{whole}}
-	addCause := func(name string, x *scenarios.Failure) {
+	addCause := func(name string, x *engine.Failure) {
 		summary := t.summaries[x]
 		if rep.Test == nil && !a.interrupted() {
 			summary = outlineOf(s, x.Plan, x.Property, outline.Width)
@@ -56,7 +56,7 @@ func (a *app) writeJUnit(s *subject.Subject, rep *scenarios.HuntReport, v verdic
 }
 
 // caseName is the broad name of a cause, or its narrow name if an earlier test case has the broad one.
-func caseName(earlier []gotest.Result, broad string, x *scenarios.Failure) string {
+func caseName(earlier []gotest.Result, broad string, x *engine.Failure) string {
 	name := printable(broad)
 	if slices.ContainsFunc(earlier, func(r gotest.Result) bool { return r.Name == name }) {
 		return printable(x.Names().Narrow)

@@ -4,11 +4,11 @@ import (
 	"testing"
 
 	"distsim/cmd/simctl/internal/stress/gotest"
-	"distsim/scenarios"
+	"distsim/internal/hunt/engine"
 )
 
 func TestTwoCausesWithOneBroadNameAreTwoTestCases(t *testing.T) {
-	x := &scenarios.Failure{Cause: "exit: web", NarrowCause: "exit: web with status 3"}
+	x := &engine.Failure{Cause: "exit: web", NarrowCause: "exit: web with status 3"}
 	for earlier, want := range map[string]string{"seeds": x.Cause, x.Cause: x.NarrowCause} {
 		if got := caseName([]gotest.Result{{Name: earlier}}, x.Cause, x); got != want {
 			t.Errorf("after the case %q: got %q, want %q", earlier, got, want)

@@ -9,8 +9,8 @@ import (
 
 	"distsim/internal/files"
 	"distsim/internal/hunt"
+	"distsim/internal/hunt/engine"
 	"distsim/internal/report/cause"
-	"distsim/scenarios"
 )
 
 // readKnown reads the file of --known, or else the one beside the saved plans.
@@ -33,7 +33,7 @@ func (f *huntFlags) readKnown() (err error) {
 }
 
 // howToAccept are the lines that add the causes of a hunt that goes on, or has a file of known causes, to that file.
-func howToAccept(rep *scenarios.HuntReport, f *huntFlags) []string {
+func howToAccept(rep *engine.HuntReport, f *huntFlags) []string {
 	groups := rep.Internals().Groups()
 	for _, p := range failedPlans(rep) {
 		groups.Of(cmp.Or(p.Narrow, p.Cause))

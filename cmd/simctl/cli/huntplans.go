@@ -11,8 +11,8 @@ import (
 	"distsim/cmd/simctl/internal/subject"
 	"distsim/internal/files"
 	"distsim/internal/hunt"
+	"distsim/internal/hunt/engine"
 	"distsim/internal/report/cause"
-	"distsim/scenarios"
 )
 
 // useDefaultPlans chooses the folder of the saved plans of a project or a go test, unless --plans names one.
@@ -79,16 +79,16 @@ func (a *app) tryPlans(ctx context.Context, plans *failure.Finds, f *huntFlags) 
 }
 
 // plansThat are some of the saved plans of a report.
-func plansThat(rep *scenarios.HuntReport, are func(hunt.SavedPlan) bool) []hunt.SavedPlan {
+func plansThat(rep *engine.HuntReport, are func(hunt.SavedPlan) bool) []hunt.SavedPlan {
 	return slices.DeleteFunc(slices.Clone(rep.Internals().Sweep().Plans), func(p hunt.SavedPlan) bool { return !are(p) })
 }
 
-func failedPlans(rep *scenarios.HuntReport) []hunt.SavedPlan {
+func failedPlans(rep *engine.HuntReport) []hunt.SavedPlan {
 	return plansThat(rep, hunt.SavedPlan.Fails)
 }
 
 // savedPlanFacts is the line of a summary on the saved plans.
-func savedPlanFacts(rep *scenarios.HuntReport) []fact {
+func savedPlanFacts(rep *engine.HuntReport) []fact {
 	var counts []string
 	for _, kind := range [][2]string{{hunt.PlanPassed, "passed"}, {hunt.PlanFailed, "failed"}, {hunt.PlanKnown, "with a known cause"}, {hunt.PlanInconclusive, "undecided"}} {
 		if n := len(plansThat(rep, func(p hunt.SavedPlan) bool { return p.Result == kind[0] })); n > 0 {
@@ -102,7 +102,7 @@ func savedPlanFacts(rep *scenarios.HuntReport) []fact {
 }
 
 // planFindings has a line for each saved plan that does not pass.
-func planFindings(rep *scenarios.HuntReport) []string {
+func planFindings(rep *engine.HuntReport) []string {
 	return mapped(slices.Concat(failedPlans(rep), plansThat(rep, hunt.SavedPlan.Undecided)), func(p hunt.SavedPlan) string {
 		return fmt.Sprintf("%s: %s (%s)", printable(p.File), oneLine(p.Detail), printable(p.Property))
 	})

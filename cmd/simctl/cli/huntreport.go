@@ -11,14 +11,14 @@ import (
 	"distsim/internal/doubt"
 	"distsim/internal/files"
 	"distsim/internal/hunt"
+	"distsim/internal/hunt/engine"
 	"distsim/internal/report/cause"
 	"distsim/internal/report/shrunk"
 	"distsim/internal/text/phrase"
-	"distsim/scenarios"
 )
 
 // showHunt prints the failures of a hunt, statistics, and what to do next.
-func (a *app) showHunt(rep *scenarios.HuntReport, v verdict, test *testReport, explained string, f *huntFlags) {
+func (a *app) showHunt(rep *engine.HuntReport, v verdict, test *testReport, explained string, f *huntFlags) {
 	a.showStandingDoubts(rep)
 	if test != nil {
 		a.showTest(test, rep, v, f)
@@ -39,7 +39,7 @@ func (a *app) showHunt(rep *scenarios.HuntReport, v verdict, test *testReport, e
 }
 
 // standingDoubts explain the doubts that keep a hunt from passing.
-func standingDoubts(rep *scenarios.HuntReport) []string {
+func standingDoubts(rep *engine.HuntReport) []string {
 	how := doubt.InFlags
 	if rep.Test != nil {
 		how = doubt.InCompose
@@ -47,14 +47,14 @@ func standingDoubts(rep *scenarios.HuntReport) []string {
 	return mapped(rep.Doubts.Explain(rep.Coverage.Runs, how), printable)
 }
 
-func (a *app) showStandingDoubts(rep *scenarios.HuntReport) {
+func (a *app) showStandingDoubts(rep *engine.HuntReport) {
 	if lines := standingDoubts(rep); len(lines) > 0 {
 		a.out.printf("\n%s\n", strings.Join(lines, "\n"))
 	}
 }
 
 // coverageLines describe what a hunt has exercised and, if it has passed, what it could not have found.
-func coverageLines(rep *scenarios.HuntReport) []string {
+func coverageLines(rep *engine.HuntReport) []string {
 	lines := append(rep.Coverage.Lines(), rep.Doubts.Lines(rep.Coverage.Runs)...)
 	if rep.Internals().Sweep().Verdict() < hunt.OnlyKnown || rep.Test != nil { // a test lists what was not tested
 		return lines
@@ -63,7 +63,7 @@ func coverageLines(rep *scenarios.HuntReport) []string {
 }
 
 // showStatistics prints the seeds, some lines with labels, some facts, and the known causes.
-func (a *app) showStatistics(rep *scenarios.HuntReport, v verdict, lines []string, facts []fact) {
+func (a *app) showStatistics(rep *engine.HuntReport, v verdict, lines []string, facts []fact) {
 	if rep.Ran == 0 {
 		return
 	}
@@ -79,7 +79,7 @@ func (a *app) showStatistics(rep *scenarios.HuntReport, v verdict, lines []strin
 }
 
 // showHuntFacts prints some facts, and the rows that every hunt has.
-func (a *app) showHuntFacts(rep *scenarios.HuntReport, facts []fact) {
+func (a *app) showHuntFacts(rep *engine.HuntReport, facts []fact) {
 	sweep := rep.Internals().Sweep()
 	if rep.OutOfBudget > 0 {
 		facts = append(facts, fact{"undecided", sweep.Undecided.Describe(rep.Ran)})
@@ -88,7 +88,7 @@ func (a *app) showHuntFacts(rep *scenarios.HuntReport, facts []fact) {
 }
 
 // huntVerdict words the verdict on a hunt.
-func huntVerdict(rep *scenarios.HuntReport, why hunt.Reason) verdict {
+func huntVerdict(rep *engine.HuntReport, why hunt.Reason) verdict {
 	v := verdict{exit: why.Exit(), expected: rep.Declared > 0}
 	switch why {
 	case hunt.WithoutFaults:
@@ -124,7 +124,7 @@ func huntVerdict(rep *scenarios.HuntReport, why hunt.Reason) verdict {
 }
 
 // violationsFound counts the seeds with unexpected violations or, without any, with expected ones.
-func violationsFound(rep *scenarios.HuntReport, why hunt.Reason) (text string, namesSeeds bool) {
+func violationsFound(rep *engine.HuntReport, why hunt.Reason) (text string, namesSeeds bool) {
 	switch n := uint64(len(rep.Failures)); {
 	case n == 1:
 		return fmt.Sprintf("seed %d violates %s", rep.Failures[0].Seed, rep.Failures[0].Property), false
@@ -147,7 +147,7 @@ func violationsFound(rep *scenarios.HuntReport, why hunt.Reason) (text string, n
 }
 
 // shareOfSeeds is "2 of 10 seeds". Failures found beyond a seed that never finished are not in rep.Ran.
-func shareOfSeeds(n uint64, rep *scenarios.HuntReport) string {
+func shareOfSeeds(n uint64, rep *engine.HuntReport) string {
 	if len(rep.Stuck) > 0 {
 		return amount(n, "seed")
 	}
@@ -155,7 +155,7 @@ func shareOfSeeds(n uint64, rep *scenarios.HuntReport) string {
 }
 
 // seedsRun is "seed 5" or "seeds 1-50".
-func seedsRun(rep *scenarios.HuntReport) string {
+func seedsRun(rep *engine.HuntReport) string {
 	if rep.Ran == 1 {
 		return "seed " + seedsListed(rep)
 	}
@@ -163,7 +163,7 @@ func seedsRun(rep *scenarios.HuntReport) string {
 }
 
 // seedsListed is "5", "1-50" or a list.
-func seedsListed(rep *scenarios.HuntReport) string {
+func seedsListed(rep *engine.HuntReport) string {
 	if len(rep.Shards) == 0 && rep.Ran == 1 {
 		return fmt.Sprint(rep.From)
 	}
@@ -171,7 +171,7 @@ func seedsListed(rep *scenarios.HuntReport) string {
 }
 
 // huntFindings are the lines on all that did not simply pass, the most serious first. named adds the names of causes.
-func huntFindings(rep *scenarios.HuntReport, verdict string, named bool) []string {
+func huntFindings(rep *engine.HuntReport, verdict string, named bool) []string {
 	var out []string
 	add := func(format string, args ...any) { out = append(out, fmt.Sprintf(format, args...)) }
 	groups := rep.Internals().Groups()
@@ -204,7 +204,7 @@ func huntFindings(rep *scenarios.HuntReport, verdict string, named bool) []strin
 }
 
 // expectedFindings shows the first expected violation, and names the first seeds that have one.
-func expectedFindings(rep *scenarios.HuntReport) []string {
+func expectedFindings(rep *engine.HuntReport) []string {
 	if len(rep.Seen) == 0 {
 		return nil
 	}
@@ -219,12 +219,12 @@ func expectedFindings(rep *scenarios.HuntReport) []string {
 	return out
 }
 
-func failureLine(x scenarios.Failure) string {
+func failureLine(x engine.Failure) string {
 	return fmt.Sprintf("%d: %s (%s)", x.Seed, oneLine(x.Detail), printable(x.Property))
 }
 
 // huntFacts are the statistics below the coverage.
-func huntFacts(rep *scenarios.HuntReport, f *huntFlags) []fact {
+func huntFacts(rep *engine.HuntReport, f *huntFlags) []fact {
 	var out []fact
 	for _, d := range rep.Coverage.Open() {
 		out = append(out, fact{"coverage", d.String()})
@@ -243,8 +243,8 @@ func huntFacts(rep *scenarios.HuntReport, f *huntFlags) []fact {
 }
 
 // huntNextSteps are the commands that replay one failure of each cause, or else the first expected one.
-func (a *app) huntNextSteps(rep *scenarios.HuntReport, f *huntFlags) []string {
-	var shown []scenarios.Failure
+func (a *app) huntNextSteps(rep *engine.HuntReport, f *huntFlags) []string {
+	var shown []engine.Failure
 	for _, c := range rep.Causes {
 		shown = append(shown, *failure.SmallestOf(rep, c))
 	}
@@ -261,7 +261,7 @@ func (a *app) huntNextSteps(rep *scenarios.HuntReport, f *huntFlags) []string {
 	if len(rep.Seen) > 0 && rep.BlackBox && failure.Replay(&a.env, rep.Seen[0]) == "" {
 		out = append(out, "A seed alone does not repeat these runs. To save plans for replay, hunt again with --declared N.")
 	}
-	unsaved := func(x scenarios.Failure) bool { return x.Artifact == "" }
+	unsaved := func(x engine.Failure) bool { return x.Artifact == "" }
 	if len(rep.Causes) < len(rep.Failures) && !slices.ContainsFunc(rep.Failures, unsaved) {
 		out = append(out, fmt.Sprintf("The plans of all %d failing seeds are in %s.", len(rep.Failures), printable(files.Arg(f.out))))
 	}
@@ -269,7 +269,7 @@ func (a *app) huntNextSteps(rep *scenarios.HuntReport, f *huntFlags) []string {
 }
 
 // nextSteps are the commands for one failure.
-func (a *app) nextSteps(rep *scenarios.HuntReport, x *scenarios.Failure) (out []string) {
+func (a *app) nextSteps(rep *engine.HuntReport, x *engine.Failure) (out []string) {
 	if command := failure.Replay(&a.env, *x); command != "" {
 		out = append(out, "replay: "+printable(command))
 	}
@@ -284,7 +284,7 @@ func (a *app) nextSteps(rep *scenarios.HuntReport, x *scenarios.Failure) (out []
 }
 
 // selectionFacts tells the user of --shrink or --html that some failures were left out.
-func selectionFacts(rep *scenarios.HuntReport, f *huntFlags) []fact {
+func selectionFacts(rep *engine.HuntReport, f *huntFlags) []fact {
 	var flags []string
 	if f.shrink {
 		flags = append(flags, "--shrink")

@@ -14,7 +14,7 @@ import (
 
 	"distsim/cmd/simctl/internal/lesson"
 	"distsim/internal/files"
-	"distsim/scenarios"
+	"distsim/internal/hunt/engine"
 )
 
 // largestLesson is how long a lesson or a file of progress may be.
@@ -176,7 +176,7 @@ func findLesson(name string) (l *lesson.Lesson, key string, err error) {
 		}
 	}
 	return nil, "", fmt.Errorf("there is no lesson %q%s; 'simctl lesson' lists them, and a file of your own ends in .md",
-		name, scenarios.Suggest(name, lessonNames(all)))
+		name, engine.Suggest(name, lessonNames(all)))
 }
 
 // listedLesson is a lesson in the list.

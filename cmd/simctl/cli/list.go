@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"distsim/internal/hunt/engine"
 	"distsim/scenarios"
 )
 
@@ -57,7 +58,7 @@ Exit status: 0 success, 2 usage error.`,
 			return nil
 		},
 	}
-	cmd.Flags().StringVar(&problem, "problem", "", "only scenarios about this `PROBLEM`: "+orNone(scenarios.ShownBy(a.env.Known)))
+	cmd.Flags().StringVar(&problem, "problem", "", "only scenarios about this `PROBLEM`: "+orNone(engine.ShownBy(a.env.Known)))
 	cmd.Flags().BoolVar(&asJSON, "json", false, "print a JSON array instead of a list")
 	return cmd
 }
@@ -76,11 +77,11 @@ func (a *app) listOne(name string, asJSON bool) error {
 
 // about picks the scenarios that show a problem.
 func (a *app) about(problem string) ([]*scenarios.Scenario, error) {
-	known := scenarios.Problems()
+	known := engine.Problems()
 	if !slices.Contains(known, problem) {
-		return nil, fmt.Errorf("--problem: there is no problem %q%s", problem, scenarios.Suggest(problem, known))
+		return nil, fmt.Errorf("--problem: there is no problem %q%s", problem, engine.Suggest(problem, known))
 	}
-	return scenarios.About(a.env.Known, problem), nil
+	return engine.About(a.env.Known, problem), nil
 }
 
 func orNone(words []string) string {

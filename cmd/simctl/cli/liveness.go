@@ -6,12 +6,13 @@ import (
 	"time"
 
 	"distsim/internal/describe/transcript"
+	"distsim/internal/hunt/engine"
 	"distsim/internal/text/phrase"
 	"distsim/scenarios"
 )
 
 // livenessFacts describe the liveness check of a run, if it had one.
-func livenessFacts(l *scenarios.LivenessReport) []fact {
+func livenessFacts(l *engine.LivenessReport) []fact {
 	if l == nil {
 		return nil
 	}

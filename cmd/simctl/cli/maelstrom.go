@@ -21,6 +21,7 @@ import (
 	"distsim/cmd/simctl/internal/maelstrom/program"
 	"distsim/cmd/simctl/internal/subject"
 	"distsim/internal/files"
+	"distsim/internal/hunt/engine"
 	"distsim/internal/text/shell"
 	"distsim/scenarios"
 )
@@ -169,7 +170,7 @@ func (a *app) maelstromParams(flags *pflag.FlagSet, f *maelstromFlags, args []st
 			values = append(values, scenarios.Value{Name: p.Name, Text: withUnit(p.Name, flags.Lookup(p.Name).Value.String())})
 		}
 	}
-	if wrong, ok := errors.AsType[*scenarios.ParamError](maelstrom.Check(values)); ok {
+	if wrong, ok := errors.AsType[*engine.ParamError](maelstrom.Check(values)); ok {
 		return nil, fmt.Errorf("--%s %s: want %s", wrong.Name, flags.Lookup(wrong.Name).Value, wrong.Want)
 	}
 	env, err := f.variables()

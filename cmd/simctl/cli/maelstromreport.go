@@ -17,6 +17,7 @@ import (
 	"distsim/internal/files"
 	"distsim/internal/guests/guesttrace"
 	"distsim/internal/hunt"
+	"distsim/internal/hunt/engine"
 	"distsim/internal/shrink/reduce"
 	"distsim/scenarios"
 	"distsim/sim"
@@ -35,21 +36,21 @@ type maelstromReport struct {
 	Extra     []maelstromFailure `json:"extra"`             // the first of each other property
 	Undecided string             `json:"undecided,omitempty"`
 	Loops     []string           `json:"loops,omitempty"` // work that never ends
-	Measures  []scenarios.Spread `json:"measures"`
+	Measures  []engine.Spread    `json:"measures"`
 
 	Doubts    doubt.Verdict `json:"doubts,omitzero"`
 	NotTested []string      `json:"not_tested,omitempty"` // by any seed of a pass
 
-	Causes []scenarios.Cause      `json:"causes,omitempty"` // with --keep-going
-	Known  []scenarios.KnownCause `json:"known,omitempty"`
-	Plans  []hunt.SavedPlan       `json:"saved_plans,omitempty"`
-	Shard  *scenarios.HuntReport  `json:"shard,omitempty"` // for simctl merge
+	Causes []engine.Cause      `json:"causes,omitempty"` // with --keep-going
+	Known  []engine.KnownCause `json:"known,omitempty"`
+	Plans  []hunt.SavedPlan    `json:"saved_plans,omitempty"`
+	Shard  *engine.HuntReport  `json:"shard,omitempty"` // for simctl merge
 
 	plans *failure.Finds
 }
 
 type maelstromFailure struct {
-	scenarios.Failure
+	engine.Failure
 	Seeds   int  `json:"seeds"`   // that fail this way
 	Repeats bool `json:"repeats"` // a second run had the same trace
 
@@ -68,7 +69,7 @@ func (a *app) testMaelstrom(ctx context.Context, params scenarios.Values, f *mae
 	f.hunt.set, f.hunt.counts = settings(params), f.counts
 	h := f.hunt.hunt(s)
 	h.Keep, h.Patience = true, time.Hour // an extra property does not end it
-	h.Found = func(x scenarios.Failure, _ bool) {
+	h.Found = func(x engine.Failure, _ bool) {
 		if f.counts(x.Property) && !f.hunt.keep {
 			stop()
 		}
@@ -100,7 +101,7 @@ func (f *maelstromFlags) counts(property string) bool {
 }
 
 // reportMaelstrom saves the failures, and prints the report. exit stands for the verdict.
-func (a *app) reportMaelstrom(plans *failure.Finds, rep *scenarios.HuntReport, values scenarios.Values, f *maelstromFlags) (exit, failed error) {
+func (a *app) reportMaelstrom(plans *failure.Finds, rep *engine.HuntReport, values scenarios.Values, f *maelstromFlags) (exit, failed error) {
 	r, err := maelstromReportOf(plans, rep, values)
 	if err != nil {
 		return nil, err
@@ -118,8 +119,8 @@ func (a *app) reportMaelstrom(plans *failure.Finds, rep *scenarios.HuntReport, v
 }
 
 // keepWhatCounts leaves in the report of the hunt only what decides the verdict, with a plan for each failure.
-func (r *maelstromReport) keepWhatCounts(rep *scenarios.HuntReport, f *maelstromFlags) error {
-	rep.Failures = slices.DeleteFunc(rep.Failures, func(x scenarios.Failure) bool { return !f.counts(x.Property) })
+func (r *maelstromReport) keepWhatCounts(rep *engine.HuntReport, f *maelstromFlags) error {
+	rep.Failures = slices.DeleteFunc(rep.Failures, func(x engine.Failure) bool { return !f.counts(x.Property) })
 	if !f.hunt.keep { // later ones depend on timing
 		rep.Failures = rep.Failures[:min(1, len(rep.Failures))]
 	}
@@ -148,7 +149,7 @@ func (r *maelstromReport) keepWhatCounts(rep *scenarios.HuntReport, f *maelstrom
 }
 
 // verdict words that of the hunt in Maelstrom's terms.
-func (r *maelstromReport) verdict(rep *scenarios.HuntReport) verdict {
+func (r *maelstromReport) verdict(rep *engine.HuntReport) verdict {
 	sweep := rep.Internals().Sweep()
 	why := sweep.Verdict()
 	v := verdict{exit: why.Exit()}
@@ -190,7 +191,7 @@ func (r *maelstromReport) violation(undecided bool) string {
 }
 
 // maelstromReportOf keeps one failure of Maelstrom's checks, and one of each extra property. It saves and repeats them.
-func maelstromReportOf(plans *failure.Finds, rep *scenarios.HuntReport, v scenarios.Values) (*maelstromReport, error) {
+func maelstromReportOf(plans *failure.Finds, rep *engine.HuntReport, v scenarios.Values) (*maelstromReport, error) {
 	r := &maelstromReport{Version: 1, Workload: v.Choice("workload"), Program: v.Text("bin"), Runtime: v.Text("runtime"), Hash: v.Text("hash"),
 		Seeds: rep.Covered, Extra: []maelstromFailure{}, Measures: rep.Measures}
 	for _, mark := range rep.Coverage.Marks {
@@ -203,7 +204,7 @@ func maelstromReportOf(plans *failure.Finds, rep *scenarios.HuntReport, v scenar
 		byProperty.Of(x.Property).AddSeed(hunt.Size{Seed: x.Seed})
 	}
 	for _, g := range byProperty.All {
-		first := rep.Failures[slices.IndexFunc(rep.Failures, func(x scenarios.Failure) bool { return x.Property == g.Name })]
+		first := rep.Failures[slices.IndexFunc(rep.Failures, func(x engine.Failure) bool { return x.Property == g.Name })]
 		if maelstrom.IsExtra(g.Name) {
 			r.Extra = append(r.Extra, maelstromFailure{Failure: first, Seeds: len(g.Seeds)})
 		} else if r.Failure == nil {
@@ -243,7 +244,7 @@ func (r *maelstromReport) failures() (all []*maelstromFailure) {
 }
 
 // logMaelstrom prints the logs and messages of one run, if they were asked for.
-func (a *app) logMaelstrom(h *scenarios.Hunt, r *maelstromReport, f *maelstromFlags) error {
+func (a *app) logMaelstrom(h *engine.Hunt, r *maelstromReport, f *maelstromFlags) error {
 	if !f.logStderr && !f.logSends && !f.logReceipts {
 		return nil
 	}
@@ -272,7 +273,7 @@ func (a *app) logMaelstrom(h *scenarios.Hunt, r *maelstromReport, f *maelstromFl
 }
 
 // showMaelstrom prints the failures and the figures, and then explains the first failure.
-func (a *app) showMaelstrom(r *maelstromReport, rep *scenarios.HuntReport, v scenarios.Values, f *maelstromFlags) error {
+func (a *app) showMaelstrom(r *maelstromReport, rep *engine.HuntReport, v scenarios.Values, f *maelstromFlags) error {
 	if r.Failure != nil && len(failedPlans(rep)) == 0 { // or the headline is about a plan
 		a.out.printf("  %s\n", r.Failure.sentence())
 	}

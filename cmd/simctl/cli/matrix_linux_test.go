@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
+	"distsim/internal/hunt/engine"
 	"distsim/internal/plan/matrix"
-	"distsim/scenarios"
 )
 
 // relayProject has a probe that passes for as long as the worker answers. With BUG, the worker gives up after one error of a GET.
@@ -53,7 +53,7 @@ func inRelayProject(t *testing.T) *invocation {
 // cellsAndCauses is what a report in JSON says of those.
 func cellsAndCauses(t *testing.T, text string) (all []string) {
 	t.Helper()
-	var rep scenarios.HuntReport
+	var rep engine.HuntReport
 	if err := json.Unmarshal([]byte(text), &rep); err != nil || rep.Coverage.Matrix == nil {
 		t.Fatalf("got no matrix, and the error %v:\n%s", err, text)
 	}

@@ -6,11 +6,12 @@ import (
 	"strconv"
 	"time"
 
+	"distsim/internal/hunt/engine"
 	"distsim/scenarios"
 )
 
 // measuredText is a figure of one run.
-func measuredText(m scenarios.Measured) string {
+func measuredText(m engine.Measured) string {
 	switch {
 	case m.Quotient != nil:
 		if value, ok := m.Quotient.Float(); ok {
@@ -35,11 +36,11 @@ func measuredText(m scenarios.Measured) string {
 const never = "never"
 
 // figure is a value of a measure in its unit; below zero: never.
-func figure(unit scenarios.Unit, v int64) string {
+func figure(unit engine.Unit, v int64) string {
 	switch {
 	case v < 0:
 		return never
-	case unit == scenarios.OfCount:
+	case unit == engine.OfCount:
 		return strconv.FormatInt(v, 10)
 	default:
 		return span(time.Duration(v))
@@ -58,11 +59,11 @@ func span(d time.Duration) string {
 func decimals(x float64) string { return strconv.FormatFloat(x, 'f', 2, 64) }
 
 // meanText is the mean of a measure, or what a ratio is.
-func meanText(m *scenarios.Spread) string {
+func meanText(m *engine.Spread) string {
 	switch x, ok := m.Mean(); {
 	case !ok:
 		return never
-	case m.Unit == scenarios.OfTime:
+	case m.Unit == engine.OfTime:
 		return span(time.Duration(x))
 	default:
 		return decimals(x)
@@ -70,7 +71,7 @@ func meanText(m *scenarios.Spread) string {
 }
 
 // columnsOf are the figures of a measure over many runs: its ranks, or what a ratio is.
-func columnsOf(m *scenarios.Spread) []string {
+func columnsOf(m *engine.Spread) []string {
 	t, ranked := m.Ranks()
 	switch {
 	case m.Runs == 0:
@@ -84,10 +85,10 @@ func columnsOf(m *scenarios.Spread) []string {
 
 // showMeasures prints how measures are spread over the runs. Where there are others
 // than one span of time a run, it shows means and how many samples there are, too.
-func (a *app) showMeasures(rep *scenarios.HuntReport) {
+func (a *app) showMeasures(rep *engine.HuntReport) {
 	head := []any{"measure", "runs", "never", "p50", "p99", "max"}
-	more := slices.ContainsFunc(rep.Measures, func(m scenarios.Spread) bool {
-		return m.Unit != scenarios.OfTime || m.Samples != nil
+	more := slices.ContainsFunc(rep.Measures, func(m engine.Spread) bool {
+		return m.Unit != engine.OfTime || m.Samples != nil
 	})
 	if more {
 		head = append(head, "mean", "samples")
@@ -109,7 +110,7 @@ func (a *app) showMeasures(rep *scenarios.HuntReport) {
 	a.out.printf("%s\n", t)
 }
 
-func samplesText(m *scenarios.Spread) string {
+func samplesText(m *engine.Spread) string {
 	if m.Samples == nil {
 		return "-"
 	}

@@ -6,18 +6,19 @@ import (
 	"testing"
 	"time"
 
+	"distsim/internal/hunt/engine"
 	"distsim/scenarios"
 )
 
 // A row in which nothing ran fits under the heading of those before it.
 func TestRowsOfAnInterruptedExperiment(t *testing.T) {
-	ratio := scenarios.Spread{Name: "messages", Unit: scenarios.OfRatio, Runs: 5, Quotient: &scenarios.Quotient{Num: 9, Den: 4}}
-	span := scenarios.Spread{Name: "latency", Unit: scenarios.OfTime, Runs: 5, Times: &scenarios.Times{P50: 1000, P99: 2000, Max: 3000}}
-	nothing := scenarios.Spread{Name: "messages", Times: &scenarios.Times{P50: -1, P99: -1, Max: -1}}
+	ratio := engine.Spread{Name: "messages", Unit: engine.OfRatio, Runs: 5, Quotient: &engine.Quotient{Num: 9, Den: 4}}
+	span := engine.Spread{Name: "latency", Unit: engine.OfTime, Runs: 5, Times: &engine.Times{P50: 1000, P99: 2000, Max: 3000}}
+	nothing := engine.Spread{Name: "messages", Times: &engine.Times{P50: -1, P99: -1, Max: -1}}
 	beside := scenarios.Values{{Name: "textbook", Text: "2k"}}
-	r := &scenarios.VaryReport{Param: "k", Rows: []scenarios.VaryRow{
-		{Value: "1", Spread: ratio, Others: []scenarios.Spread{span}, Beside: beside, Hunt: &scenarios.HuntReport{Ran: 5}},
-		{Value: "2", Spread: nothing, Others: []scenarios.Spread{nothing}, Beside: beside, Hunt: &scenarios.HuntReport{Interrupted: true}},
+	r := &engine.VaryReport{Param: "k", Rows: []engine.VaryRow{
+		{Value: "1", Spread: ratio, Others: []engine.Spread{span}, Beside: beside, Hunt: &engine.HuntReport{Ran: 5}},
+		{Value: "2", Spread: nothing, Others: []engine.Spread{nothing}, Beside: beside, Hunt: &engine.HuntReport{Interrupted: true}},
 	}}
 	for got, want := range map[string]string{
 		line(heading(r)):                 "k|runs|never|messages|latency p50|textbook|verdict",

@@ -12,7 +12,7 @@ import (
 
 	"distsim/cmd/simctl/internal/failure"
 	"distsim/internal/hunt"
-	"distsim/scenarios"
+	"distsim/internal/hunt/engine"
 )
 
 func (a *app) merge() *cobra.Command {
@@ -55,7 +55,7 @@ Exit status: 0 PASS, 1 a violation, 2 usage error or reports that do not belong 
 	return cmd
 }
 
-func (a *app) reportMerged(rep *scenarios.HuntReport, f *huntFlags) error {
+func (a *app) reportMerged(rep *engine.HuntReport, f *huntFlags) error {
 	const title = "merged shards"
 	totals := cmp.Or(rep.Test, &hunt.Totals{})
 	rep.Internals().JudgeDoubts()
@@ -102,7 +102,7 @@ func (a *app) reportMerged(rep *scenarios.HuntReport, f *huntFlags) error {
 }
 
 // replayOfExpected is the command for the first expected violation of merged shards, or "".
-func (a *app) replayOfExpected(rep *scenarios.HuntReport) string {
+func (a *app) replayOfExpected(rep *engine.HuntReport) string {
 	if len(rep.Seen) == 0 {
 		return ""
 	}

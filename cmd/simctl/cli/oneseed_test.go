@@ -9,6 +9,7 @@ import (
 
 	"distsim/checker"
 	"distsim/internal/dev/testlevel"
+	"distsim/internal/hunt/engine"
 	"distsim/internal/plan/planfile"
 	"distsim/scenarios"
 	"distsim/sim"
@@ -35,7 +36,7 @@ func hunted(t *testing.T, s *scenarios.Scenario, seed uint64, drawn bool) *scena
 	failing.Judge = func(scenarios.Values, *sim.World) ([]checker.Result, error) {
 		return []checker.Result{{Property: "kept", Verdict: checker.Violated}}, nil
 	}
-	rep, err := (&scenarios.Hunt{Scenario: &failing, From: seed, To: seed, Workers: 1, Drawn: drawn, Declared: 1}).Run(t.Context())
+	rep, err := (&engine.Hunt{Scenario: &failing, From: seed, To: seed, Workers: 1, Drawn: drawn, Declared: 1}).Run(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"distsim/scenarios"
+	"distsim/internal/hunt/engine"
 )
 
 // plotWidth is how many columns the longest bar has.
@@ -14,7 +14,7 @@ const plotWidth = 60
 
 // plot draws the first measure of an experiment as bars on one scale: p50 and p99, or a
 // ratio's value. What never comes goes off the scale.
-func (a *app) plot(r *scenarios.VaryReport) {
+func (a *app) plot(r *engine.VaryReport) {
 	s, ok := scaleOf(r)
 	if !ok {
 		a.out.printf("no plot: no run has a value\n")
@@ -45,7 +45,7 @@ type mark struct {
 	text  string
 }
 
-func marksOf(m *scenarios.Spread) []mark {
+func marksOf(m *engine.Spread) []mark {
 	if t, ok := m.Ranks(); ok {
 		return []mark{
 			{"p50 ", float64(t.P50), t.P50 < 0, figure(m.Unit, t.P50)},
@@ -65,8 +65,8 @@ type scale struct {
 }
 
 // scaleOf holds every bar that is not never; false: there is none.
-func scaleOf(r *scenarios.VaryReport) (s scale, ok bool) {
-	s = scale{log: r.Rows[0].Unit == scenarios.OfTime, from: math.Inf(1), to: math.Inf(-1)}
+func scaleOf(r *engine.VaryReport) (s scale, ok bool) {
+	s = scale{log: r.Rows[0].Unit == engine.OfTime, from: math.Inf(1), to: math.Inf(-1)}
 	for _, row := range r.Rows {
 		for _, m := range marksOf(&row.Spread) {
 			s.margin = strings.Repeat(" ", len(m.label))

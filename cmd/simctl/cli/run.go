@@ -10,6 +10,7 @@ import (
 	"distsim/cmd/simctl/internal/failure"
 	"distsim/cmd/simctl/internal/subject"
 	"distsim/internal/files"
+	"distsim/internal/hunt/engine"
 	"distsim/scenarios"
 	"distsim/sim"
 )
@@ -131,7 +132,7 @@ func (f *runFlags) check(cmd *cobra.Command, what subject.Ref) error {
 }
 
 func (a *app) completeScenario(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
-	return scenarios.Names(a.env.Known), cobra.ShellCompDirectiveDefault
+	return engine.Names(a.env.Known), cobra.ShellCompDirectiveDefault
 }
 
 // runOnce is the command: run, record, show.

@@ -13,7 +13,7 @@ import (
 
 	"distsim/cmd/simctl/internal/compose"
 	composefiles "distsim/cmd/simctl/internal/compose/project"
-	"distsim/scenarios"
+	"distsim/internal/hunt/engine"
 	"distsim/sim"
 	"distsim/sim/simtest"
 )
@@ -90,7 +90,7 @@ func runAsGoTest(t *testing.T, dir string) {
 
 func (i *invocation) bySimctl() sharedResult {
 	r := i.run("test", "--seeds", sharedSeeds, "--keep-going", "--json")
-	var rep scenarios.HuntReport
+	var rep engine.HuntReport
 	if err := json.Unmarshal([]byte(r.stdout), &rep); err != nil || rep.Version != 1 {
 		i.t.Fatalf("got %v, want a document of version 1:\n%s%s", err, r.stdout, r.stderr)
 	}

@@ -12,6 +12,7 @@ import (
 	"distsim/cmd/simctl/internal/failure"
 	"distsim/cmd/simctl/internal/subject"
 	"distsim/internal/files"
+	"distsim/internal/hunt/engine"
 	"distsim/internal/report/shrunk"
 	"distsim/internal/run"
 	"distsim/internal/shrink/reduce"
@@ -130,7 +131,7 @@ func brokenProperty(verb string, p *subject.Plan, r *run.Result, wanted string) 
 	case slices.Contains(names, wanted):
 		p.Env.Notef("seed %d of %s does not violate %s%s", r.Plan.Seed, p.Label, wanted, insteadOf(found))
 	default:
-		return "", fmt.Errorf("--property: there is no property %q%s", wanted, scenarios.Suggest(wanted, names))
+		return "", fmt.Errorf("--property: there is no property %q%s", wanted, engine.Suggest(wanted, names))
 	}
 	return "", exitStatus(exitUnexpected)
 }

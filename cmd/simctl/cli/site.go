@@ -13,6 +13,7 @@ import (
 	"distsim/cmd/simctl/internal/lesson"
 	"distsim/cmd/simctl/internal/site"
 	"distsim/internal/files"
+	"distsim/internal/hunt/engine"
 	"distsim/internal/sources"
 	"distsim/scenarios"
 )
@@ -100,7 +101,7 @@ func siteLessons(known []*scenarios.Scenario, own []string) ([]*lesson.Lesson, e
 	if err != nil {
 		return nil, err
 	}
-	names := scenarios.Names(known)
+	names := engine.Names(known)
 	if slices.ContainsFunc(all, func(l *lesson.Lesson) bool { return !slices.Contains(names, l.Scenario) }) {
 		all = nil
 	}
@@ -136,7 +137,7 @@ func siteSections(all []*scenarios.Scenario) []site.Section {
 		}
 	}
 	var sections []site.Section
-	for _, problem := range append(scenarios.Problems(), "") {
+	for _, problem := range append(engine.Problems(), "") {
 		if listed := byProblem[problem]; listed != nil {
 			sections = append(sections, site.Section{Title: strings.TrimSpace(sectionTitle(problem, len(byProblem) > 1)), Scenarios: listed})
 		}

@@ -7,7 +7,7 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/hunt"
-	"distsim/scenarios"
+	"distsim/internal/hunt/engine"
 )
 
 func TestAPassThatShowsLittleHasANote(t *testing.T) {
@@ -16,7 +16,7 @@ func TestAPassThatShowsLittleHasANote(t *testing.T) {
 		budgeted bool
 		want     string
 	}{{3, true, "only 3 seeds ran"}, {3, false, ""}, {30, true, ""}} {
-		rep := &scenarios.HuntReport{Ran: c.ran}
+		rep := &engine.HuntReport{Ran: c.ran}
 		rep.Coverage.Faults = []faults.Tally{{Kind: "crash", Planned: 1, Struck: 1}}
 		if got := strings.Join(weakPass(rep, &huntFlags{cpu: hunt.CPULimit{Default: c.budgeted}}), "\n"); !strings.HasPrefix(got, c.want) || c.want == "" && got != "" {
 			t.Errorf("%+v: got %q", c, got)
@@ -26,7 +26,7 @@ func TestAPassThatShowsLittleHasANote(t *testing.T) {
 
 func TestAStoredTestWithoutOperationsFails(t *testing.T) {
 	for _, hasChecker := range []bool{true, false} {
-		rep := &scenarios.HuntReport{From: 1, Ran: 2, Test: &hunt.Totals{}}
+		rep := &engine.HuntReport{From: 1, Ran: 2, Test: &hunt.Totals{}}
 		rep.Coverage.Runs, rep.Coverage.NeedsSuccess = 2, hasChecker
 		rep.Internals().Restore(rep.Doubts)
 		if got := rep.Internals().Sweep().WhyVacuous(); strings.HasPrefix(got, "no operation was recorded in 2 runs") != hasChecker {

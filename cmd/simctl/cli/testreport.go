@@ -12,6 +12,7 @@ import (
 	"distsim/internal/evidence"
 	"distsim/internal/files"
 	"distsim/internal/hunt"
+	"distsim/internal/hunt/engine"
 	"distsim/internal/run"
 	"distsim/scenarios"
 )
@@ -19,19 +20,19 @@ import (
 // A testReport is what the report on a hunt has more if the subject is a Compose project.
 type testReport struct {
 	lines     []string // of the summary, with their labels
-	summaries map[*scenarios.Failure]string
+	summaries map[*engine.Failure]string
 	plans     []string // on the saved plans that fail or are undecided
 	logs      string   // of a test that fails without any fault
 }
 
 // describeTest runs one failure of each cause again for its summary, if there is text to write. It returns nil for the
 // report on any other hunt than that of a test which is at hand.
-func (a *app) describeTest(plans *failure.Finds, rep *scenarios.HuntReport, f *huntFlags) (*testReport, error) {
+func (a *app) describeTest(plans *failure.Finds, rep *engine.HuntReport, f *huntFlags) (*testReport, error) {
 	if rep.Test == nil || rep.Test.Summary == nil {
 		return nil, nil
 	}
 	s, test := plans.Subject, plans.Hunt.Scenario.Test
-	t := &testReport{lines: rep.Test.Summary, summaries: map[*scenarios.Failure]string{}}
+	t := &testReport{lines: rep.Test.Summary, summaries: map[*engine.Failure]string{}}
 	if a.verbose {
 		t.lines = append(t.lines, rep.Coverage.Attempts.Lines()...)
 	}
@@ -82,7 +83,7 @@ func (a *app) describeTest(plans *failure.Finds, rep *scenarios.HuntReport, f *h
 }
 
 // describePlans has a line for each saved plan that does not pass, and runs the first that fails again for its summary.
-func (t *testReport) describePlans(s *subject.Subject, rep *scenarios.HuntReport) error {
+func (t *testReport) describePlans(s *subject.Subject, rep *engine.HuntReport) error {
 	failed := failedPlans(rep)
 	t.plans = planFindings(rep)
 	if len(failed) == 0 {
@@ -99,7 +100,7 @@ func (t *testReport) describePlans(s *subject.Subject, rep *scenarios.HuntReport
 	return err
 }
 
-func smallestPlan(x *scenarios.Failure) string {
+func smallestPlan(x *engine.Failure) string {
 	if x.Small != nil {
 		return x.Small.Artifact
 	}
@@ -107,18 +108,18 @@ func smallestPlan(x *scenarios.Failure) string {
 }
 
 // ofChecker reports whether a failure that this process has found is about some operations.
-func ofChecker(x *scenarios.Failure) bool {
+func ofChecker(x *engine.Failure) bool {
 	p, _ := x.Report.Violated()
 	return len(p.Ops) > 0
 }
 
 // nothingToShrink reports whether a test fails without any fault, and not for some of its operations.
-func nothingToShrink(rep *scenarios.HuntReport) bool {
+func nothingToShrink(rep *engine.HuntReport) bool {
 	return rep.Test != nil && rep.Test.WithoutFaults && (len(rep.Failures) == 0 || !ofChecker(&rep.Failures[0]))
 }
 
 // showTest is showHunt for a test.
-func (a *app) showTest(t *testReport, rep *scenarios.HuntReport, v verdict, f *huntFlags) {
+func (a *app) showTest(t *testReport, rep *engine.HuntReport, v verdict, f *huntFlags) {
 	paragraph := func(text string) {
 		if text != "" {
 			a.out.printf("\n%s\n", strings.TrimRight(text, "\n"))
@@ -155,7 +156,7 @@ func caveats(c *run.Coverage) (text string) {
 }
 
 // explainStep is the line with the command that explains a failure of a test; none for another subject.
-func (a *app) explainStep(rep *scenarios.HuntReport, x *scenarios.Failure) []string {
+func (a *app) explainStep(rep *engine.HuntReport, x *engine.Failure) []string {
 	if rep.Test == nil || x.Artifact == "" || x.Property == run.DeterministicProperty || nothingToShrink(rep) {
 		return nil
 	}
@@ -166,7 +167,7 @@ func (a *app) explainStep(rep *scenarios.HuntReport, x *scenarios.Failure) []str
 const fewSeeds = 10
 
 // weakPass says which choices of its user have kept a test from showing more.
-func weakPass(rep *scenarios.HuntReport, f *huntFlags) (notes []string) {
+func weakPass(rep *engine.HuntReport, f *huntFlags) (notes []string) {
 	if len(rep.Coverage.Faults) == 0 && !f.noFaults {
 		notes = append(notes, "no run had any fault; list some kinds in x-sim.faults, or remove that key")
 	}
@@ -177,7 +178,7 @@ func weakPass(rep *scenarios.HuntReport, f *huntFlags) (notes []string) {
 }
 
 // timeTaken is the last line of a hunt. For a test it covers the whole command.
-func (a *app) timeTaken(rep *scenarios.HuntReport, f *huntFlags) string {
+func (a *app) timeTaken(rep *engine.HuntReport, f *huntFlags) string {
 	seeds := scenarios.Plural(rep.Ran, "seed")
 	if rep.Test == nil || rep.Test.Summary == nil {
 		return fmt.Sprintf("%s in %v", seeds, time.Duration(rep.WallNS).Round(time.Millisecond))

@@ -10,6 +10,7 @@ import (
 
 	"distsim/cmd/simctl/internal/subject"
 	"distsim/internal/files"
+	"distsim/internal/hunt/engine"
 	"distsim/internal/hunt/weaken"
 	"distsim/scenarios"
 )
@@ -87,7 +88,7 @@ func (a *app) weakenBy(ctx context.Context, name string, f *weakenFlags) error {
 	}
 	bar := a.progress("weaken "+s.Label, "seed", f.seeds.count())
 	a.signals.graceful.Store(true)
-	w := scenarios.Weaken{Scenario: s.Scenario, Params: f.set, Only: f.only, From: f.seeds.from, To: f.seeds.to, Gaps: f.seeds.gaps, Workers: f.workers, Progress: bar.update}
+	w := engine.Weaken{Scenario: s.Scenario, Params: f.set, Only: f.only, From: f.seeds.from, To: f.seeds.to, Gaps: f.seeds.gaps, Workers: f.workers, Progress: bar.update}
 	r, err := w.Run(ctx)
 	bar.stop()
 	if err != nil {

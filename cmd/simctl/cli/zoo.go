@@ -14,10 +14,10 @@ import (
 	"github.com/spf13/cobra"
 
 	"distsim/internal/files"
+	"distsim/internal/hunt/engine"
 	"distsim/internal/sources"
 	"distsim/internal/text/shell"
 	"distsim/internal/zoo"
-	"distsim/scenarios"
 )
 
 const maxBases, blackBoxBases = 100, 11
@@ -250,7 +250,7 @@ func (a *app) bug(root, name string) ([]*zoo.Patch, error) {
 		names = append(names, p.Short())
 	}
 	if found == nil {
-		return nil, fmt.Errorf("the zoo has no %q%s; 'simctl zoo' lists the bugs", name, scenarios.Suggest(name, names))
+		return nil, fmt.Errorf("the zoo has no %q%s; 'simctl zoo' lists the bugs", name, engine.Suggest(name, names))
 	}
 	return found, nil
 }

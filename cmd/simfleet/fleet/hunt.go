@@ -11,13 +11,14 @@ import (
 	"distsim/cmd/internal/projects"
 	"distsim/cmd/simfleet/internal/broker"
 	"distsim/cmd/simfleet/internal/work"
+	"distsim/internal/hunt/engine"
 	"distsim/internal/text/escape"
 	"distsim/scenarios"
 )
 
 func (f *fleet) hunt() *cobra.Command {
 	var cmd *cobra.Command
-	cmd = f.Hunt(func(ctx context.Context, h *scenarios.Hunt) error {
+	cmd = f.Hunt(func(ctx context.Context, h *engine.Hunt) error {
 		lanes, lease, err := f.crewFlags(cmd)
 		if err == nil {
 			f.test = testOf(h.Scenario.Name)
@@ -53,7 +54,7 @@ func (f *fleet) resume() *cobra.Command {
 Use the build and the --nats or --store that it started with;
 'simfleet status' lists the IDs. Seeds that killed their workers are tried again.`
 	f.withTest(cmd, "the go test `PACKAGE.TEST`, if the hunt is of one")
-	return f.served(f.Report(cmd, func(ctx context.Context, id string) (*scenarios.Hunt, error) {
+	return f.served(f.Report(cmd, func(ctx context.Context, id string) (*engine.Hunt, error) {
 		lanes, lease, err := f.crewFlags(cmd)
 		if err != nil {
 			return nil, err
@@ -89,7 +90,7 @@ reported as interrupted, with exit code 130.
 This also opens hunts of other builds. --declared and --html then work for seeds
 that still have the same trace, and --shrink for plans that still fail.`
 	f.withTest(cmd, "the hunt's go test `PACKAGE.TEST`, which --declared, --html and --shrink have to run")
-	return f.served(f.Report(cmd, func(ctx context.Context, id string) (*scenarios.Hunt, error) {
+	return f.served(f.Report(cmd, func(ctx context.Context, id string) (*engine.Hunt, error) {
 		if err := f.openTest(ctx, 1); err != nil {
 			return nil, err
 		}
@@ -119,7 +120,7 @@ that still have the same trace, and --shrink for plans that still fail.`
 }
 
 // stored opens a hunt that this process may not repeat exactly, and says why.
-func (f *fleet) stored(cmd *cobra.Command, w *work.Watcher, why string) (*scenarios.Hunt, error) {
+func (f *fleet) stored(cmd *cobra.Command, w *work.Watcher, why string) (*engine.Hunt, error) {
 	h := w.Stored(f.scenarios)
 	if _, ok := scenarios.Find(f.scenarios, w.Hunt.Scenario); !ok && h.Scenario.Test == nil {
 		lacking := fmt.Sprintf("scenario %q, which this program lacks", w.Hunt.Scenario)
@@ -158,11 +159,11 @@ func (f *fleet) crewFlags(cmd *cobra.Command) (lanes int, lease time.Duration, e
 }
 
 // watch gives a hunt its crew: a watcher, beside a worker of so many lanes.
-func (f *fleet) watch(hunt *scenarios.Hunt, h *work.Hunt, lanes int, lease time.Duration) {
+func (f *fleet) watch(hunt *engine.Hunt, h *work.Hunt, lanes int, lease time.Duration) {
 	f.Note(fmt.Sprintf("hunt %s, build %s", h.ID, h.Build))
 	w := &work.Watcher{Broker: f.broker, Hunt: h, Lease: lease, Note: f.Note}
 	w.SaveRecheck(hunt)
-	hunt.Crew = func(ctx context.Context, enter func(*scenarios.Batch) (bool, error)) error {
+	hunt.Crew = func(ctx context.Context, enter func(*engine.Batch) (bool, error)) error {
 		ctx, fail := context.WithCancelCause(ctx)
 		defer fail(nil)
 		if lanes > 0 {

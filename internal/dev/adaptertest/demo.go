@@ -10,6 +10,7 @@ import (
 	"distsim/faults"
 	"distsim/internal/dev/sweep"
 	"distsim/internal/dev/testlevel"
+	"distsim/internal/hunt/engine"
 	"distsim/internal/plan/planfile"
 	"distsim/scenarios"
 	"distsim/sim"
@@ -97,7 +98,7 @@ func (d Demo) check(t *testing.T, r *scenarios.Report, seed uint64) {
 	if d.Count == "" {
 		return
 	}
-	i := slices.IndexFunc(r.Measures, func(m scenarios.Measured) bool { return m.Name == d.Count })
+	i := slices.IndexFunc(r.Measures, func(m engine.Measured) bool { return m.Name == d.Count })
 	if i < 0 || r.Measures[i].Counted.Value == nil {
 		t.Fatalf("seed %d does not count %s", seed, d.Count)
 	}

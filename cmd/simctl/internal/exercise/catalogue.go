@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"io/fs"
 
-	"distsim/scenarios"
+	"distsim/internal/hunt/engine"
 )
 
 //go:embed testdata/harness_test.go testdata/*/*.md testdata/*/*.go
@@ -41,7 +41,7 @@ func Find(name string) (Exercise, error) {
 		}
 		names = append(names, e.Name)
 	}
-	return Exercise{}, fmt.Errorf("there is no exercise %q%s; 'simctl exercise' lists them", name, scenarios.Suggest(name, names))
+	return Exercise{}, fmt.Errorf("there is no exercise %q%s; 'simctl exercise' lists them", name, engine.Suggest(name, names))
 }
 
 // folder has the files of the exercise.

@@ -3,21 +3,21 @@ package failure
 import (
 	"slices"
 
+	"distsim/internal/hunt/engine"
 	"distsim/internal/plan/matrix"
 	"distsim/internal/plan/planfile"
 	"distsim/internal/text/escape"
-	"distsim/scenarios"
 )
 
 // saveCells writes the plans of the further failures in the batches of a fault matrix, and names its plan in each cell that has failed.
-func (f *Finds) saveCells(rep *scenarios.HuntReport) error {
+func (f *Finds) saveCells(rep *engine.HuntReport) error {
 	m := rep.Coverage.Matrix
 	if m == nil {
 		return nil
 	}
 	for i := range rep.Failures {
 		x := &rep.Failures[i]
-		lacksFurther := x.Further == nil && slices.ContainsFunc(x.Also, func(s scenarios.Symptom) bool { return s.OtherPlan })
+		lacksFurther := x.Further == nil && slices.ContainsFunc(x.Also, func(s engine.Symptom) bool { return s.OtherPlan })
 		if lacksFurther && !f.Hunt.OtherBuild { // it is from before the hunt was resumed, or from another machine
 			if err := f.Hunt.Again(x); err != nil {
 				return err
@@ -35,7 +35,7 @@ func (f *Finds) saveCells(rep *scenarios.HuntReport) error {
 }
 
 // saveFurther writes the plans of the further failures of a seed.
-func (f *Finds) saveFurther(x *scenarios.Failure) error {
+func (f *Finds) saveFurther(x *engine.Failure) error {
 	x.Further = slices.Clone(x.Further) // the hunt may be reading its own
 	for i := range x.Further {
 		further := &x.Further[i]
@@ -53,9 +53,9 @@ func (f *Finds) saveFurther(x *scenarios.Failure) error {
 }
 
 // announce saves the further plans of a failure that has just been found, and tells of each cause once.
-func (f *Finds) announce(x scenarios.Failure) {
+func (f *Finds) announce(x engine.Failure) {
 	_ = f.saveFurther(&x) // Finish tries again, and reports the error
-	for _, failure := range append([]scenarios.Failure{x}, x.Further...) {
+	for _, failure := range append([]engine.Failure{x}, x.Further...) {
 		name := failure.Names().Narrow
 		if failure.Artifact != "" && !slices.Contains(f.noted, name) && f.Hunt.Simctl.Known.Find(failure.Names()) == nil {
 			f.noted = append(f.noted, name)
@@ -65,13 +65,13 @@ func (f *Finds) announce(x scenarios.Failure) {
 }
 
 // shows reports whether the plan of a failure has the cause of a cell.
-func shows(x *scenarios.Failure, e *matrix.Entry) bool {
-	inPlan := func(also scenarios.Symptom) bool { return e.Cause == also.NarrowCause && !also.OtherPlan }
+func shows(x *engine.Failure, e *matrix.Entry) bool {
+	inPlan := func(also engine.Symptom) bool { return e.Cause == also.NarrowCause && !also.OtherPlan }
 	return e.Cause != "" && (e.Cause == x.NarrowCause || slices.ContainsFunc(x.Also, inPlan))
 }
 
 // namePlan enters the plan of a failure into the cells of its seed that have failed with a cause of that plan.
-func namePlan(m *matrix.Report, x *scenarios.Failure) {
+func namePlan(m *matrix.Report, x *engine.Failure) {
 	for i := range m.Cells {
 		if e := &m.Cells[i]; shows(x, e) && e.Seed == x.Seed && e.Result == matrix.Failed {
 			e.Plan = x.Artifact
@@ -80,7 +80,7 @@ func namePlan(m *matrix.Report, x *scenarios.Failure) {
 }
 
 // linkCells enters the HTML report of a failure into all cells with a cause of its plan. The matrix may be nil.
-func linkCells(m *matrix.Report, x *scenarios.Failure, page string) {
+func linkCells(m *matrix.Report, x *engine.Failure, page string) {
 	for i := 0; m != nil && i < len(m.Cells); i++ {
 		if e := &m.Cells[i]; shows(x, e) && e.Page == "" {
 			e.Page = page
@@ -89,7 +89,7 @@ func linkCells(m *matrix.Report, x *scenarios.Failure, page string) {
 }
 
 // knownNames has the accepted causes, with the narrow names that they have covered.
-func knownNames(rep *scenarios.HuntReport) map[string]bool {
+func knownNames(rep *engine.HuntReport) map[string]bool {
 	names := map[string]bool{}
 	for _, k := range rep.Known {
 		names[k.Name] = true
@@ -101,7 +101,7 @@ func knownNames(rep *scenarios.HuntReport) map[string]bool {
 }
 
 // FurtherCauses has a failure for each cause that only the later cells of batches have shown.
-func FurtherCauses(rep *scenarios.HuntReport) (all []*scenarios.Failure) {
+func FurtherCauses(rep *engine.HuntReport) (all []*engine.Failure) {
 	seen := knownNames(rep)
 	for _, c := range rep.Causes {
 		seen[c.NarrowName] = true

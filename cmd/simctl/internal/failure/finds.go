@@ -10,6 +10,7 @@ import (
 
 	"distsim/cmd/simctl/internal/subject"
 	"distsim/internal/files"
+	"distsim/internal/hunt/engine"
 	"distsim/internal/plan/planfile"
 	"distsim/internal/run"
 	"distsim/internal/shrink"
@@ -20,7 +21,7 @@ import (
 // Finds are the plans of a hunt: each is written when it is found, and once more at the end if that failed.
 type Finds struct {
 	Subject  *subject.Subject
-	Hunt     *scenarios.Hunt
+	Hunt     *engine.Hunt
 	Dir      string
 	HTML     string // the folder for their reports; "": none
 	Declared int    // how many runs with declared violations get a plan, too
@@ -35,7 +36,7 @@ type Finds struct {
 }
 
 // Found takes the next find of the hunt.
-func (f *Finds) Found(x scenarios.Failure, declared bool) {
+func (f *Finds) Found(x engine.Failure, declared bool) {
 	if declared {
 		if f.seen++; f.seen > f.Declared {
 			return
@@ -52,8 +53,8 @@ func (f *Finds) Found(x scenarios.Failure, declared bool) {
 
 // Finish names the plans in the report, and returns the first error: what a hunt found is
 // reported all the same.
-func (f *Finds) Finish(rep *scenarios.HuntReport) (first error) {
-	for _, list := range [][]scenarios.Failure{rep.Failures, rep.Seen[:min(f.Declared, len(rep.Seen))]} {
+func (f *Finds) Finish(rep *engine.HuntReport) (first error) {
+	for _, list := range [][]engine.Failure{rep.Failures, rep.Seen[:min(f.Declared, len(rep.Seen))]} {
 		for i := range list {
 			if err := f.Save(&list[i]); err != nil && first == nil {
 				first = err
@@ -95,7 +96,7 @@ func (f *Finds) written() map[uint64]string {
 }
 
 // Save writes the plan of a run, unless it is there.
-func (f *Finds) Save(x *scenarios.Failure) error {
+func (f *Finds) Save(x *engine.Failure) error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if x.Artifact = f.files[x.Seed]; x.Artifact != "" {
@@ -112,7 +113,7 @@ func (f *Finds) Save(x *scenarios.Failure) error {
 	return nil
 }
 
-func (f *Finds) write(x *scenarios.Failure) (file string, err error) {
+func (f *Finds) write(x *engine.Failure) (file string, err error) {
 	if x.Plan.Version == 0 { // resumed, or from another machine
 		if file = f.resumedFile(x.Seed); file != "" {
 			return file, nil
@@ -136,7 +137,7 @@ func (f *Finds) write(x *scenarios.Failure) (file string, err error) {
 }
 
 // Process is [Process] for a find and a run of its plan. It shrinks only one that has a file, and saves the result beside that.
-func (f *Finds) Process(ctx context.Context, x *scenarios.Failure, failed *scenarios.Run, o Options) (r *Report, err error) {
+func (f *Finds) Process(ctx context.Context, x *engine.Failure, failed *scenarios.Run, o Options) (r *Report, err error) {
 	o.Property, o.HTML, o.Explain, o.Rank = x.Property, f.HTML, f.HTML != "", true
 	o.TextOnly = true
 	var unwritable error
@@ -145,7 +146,7 @@ func (f *Finds) Process(ctx context.Context, x *scenarios.Failure, failed *scena
 	}
 	o.Shrink, failed.Report.Replay = o.Out != nil && unwritable == nil, Replay(f.Subject.Env, *x)
 	if r, err = Process(ctx, &subject.Plan{Subject: f.Subject, Plan: x.Plan, Path: x.Artifact}, failed, o); r.File != "" {
-		x.Small = &scenarios.Small{Artifact: r.File, Size: r.Search.Size(), CutShort: r.Search.CutShort}
+		x.Small = &engine.Small{Artifact: r.File, Size: r.Search.Size(), CutShort: r.Search.CutShort}
 	}
 	if errors.Is(err, reduce.ErrHangs) || errors.Is(err, shrink.ErrHolds) {
 		err = nil
@@ -154,7 +155,7 @@ func (f *Finds) Process(ctx context.Context, x *scenarios.Failure, failed *scena
 }
 
 // Replay is the command that repeats a run, from its plan if one was written.
-func Replay(env *subject.Env, x scenarios.Failure) string {
+func Replay(env *subject.Env, x engine.Failure) string {
 	if x.Artifact != "" {
 		return env.Replay(x.Artifact)
 	}

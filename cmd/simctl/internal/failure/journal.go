@@ -19,11 +19,11 @@ import (
 	"distsim/cmd/simctl/internal/subject"
 	"distsim/internal/files"
 	"distsim/internal/hunt"
+	"distsim/internal/hunt/engine"
 	"distsim/internal/lazyregexp"
 	"distsim/internal/run"
 	"distsim/internal/text/escape"
 	"distsim/internal/text/limited"
-	"distsim/scenarios"
 )
 
 // journalVersion is the format that this build writes and reads.
@@ -31,15 +31,15 @@ const journalVersion = 1
 
 // journalFile is what a hunt has covered, on disk: one JSON document, replaced whole.
 type journalFile struct {
-	Version int                 `json:"version"`
-	Hunt    string              `json:"hunt"`  // the command, as far as it decides what is found
-	Build   string              `json:"build"` // expect.build of plans
-	Covered string              `json:"covered"`
-	MadeDir bool                `json:"made_dir"`               // the folder goes with the journal, if nothing else is in it
-	Parents int                 `json:"made_parents,omitempty"` // and so do that many of its parents
-	Plans   []uint64            `json:"plans"`                  // seeds whose plans are written
-	Digests map[uint64]string   `json:"digests,omitempty"`      // of those plans, by seed; a plan without one is made again
-	State   scenarios.HuntState `json:"state"`
+	Version int               `json:"version"`
+	Hunt    string            `json:"hunt"`  // the command, as far as it decides what is found
+	Build   string            `json:"build"` // expect.build of plans
+	Covered string            `json:"covered"`
+	MadeDir bool              `json:"made_dir"`               // the folder goes with the journal, if nothing else is in it
+	Parents int               `json:"made_parents,omitempty"` // and so do that many of its parents
+	Plans   []uint64          `json:"plans"`                  // seeds whose plans are written
+	Digests map[uint64]string `json:"digests,omitempty"`      // of those plans, by seed; a plan without one is made again
+	State   engine.HuntState  `json:"state"`
 }
 
 // journal keeps a hunt's journalFile while the hunt runs.
@@ -55,7 +55,7 @@ type journal struct {
 
 	mu      sync.Mutex // guards what follows
 	ahead   uint64     // seeds that the file of an earlier, equal hunt covers
-	last    scenarios.HuntState
+	last    engine.HuntState
 	trouble error // why the last attempt to write failed
 }
 
@@ -115,7 +115,7 @@ func (f *Finds) CheckTimeLeft(command string) error {
 
 // moreTime is the advice for an unfinished hunt whose time is up; "" for any other.
 func (f *Finds) moreTime(j *journalFile) string {
-	var data struct{ Report scenarios.HuntReport }
+	var data struct{ Report engine.HuntReport }
 	if f.Hunt.For == 0 || j.State.Over || json.Unmarshal(j.State.Data, &data) != nil {
 		return ""
 	}
@@ -187,7 +187,7 @@ func (j *journal) nothing(scenario string) error {
 }
 
 // resumed is where the hunt goes on; nil: at its beginning.
-func (j *journal) resumed() *scenarios.HuntState {
+func (j *journal) resumed() *engine.HuntState {
 	if j.last.Data == nil {
 		return nil
 	}
@@ -195,7 +195,7 @@ func (j *journal) resumed() *scenarios.HuntState {
 }
 
 // save is told how far the hunt is. A hunt that is over needs no journal unless its report gets lost.
-func (j *journal) save(state scenarios.HuntState) {
+func (j *journal) save(state engine.HuntState) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
 	j.last = state

@@ -7,7 +7,7 @@ import (
 
 	"distsim/internal/files"
 	"distsim/internal/hunt"
-	"distsim/scenarios"
+	"distsim/internal/hunt/engine"
 )
 
 func TestAFinishedJournalRemovesOnlyTheFoldersThatItMade(t *testing.T) {
@@ -25,7 +25,7 @@ func TestAFinishedJournalRemovesOnlyTheFoldersThatItMade(t *testing.T) {
 
 func TestTheJournalOfAShardNamesItsSeeds(t *testing.T) {
 	for shard, want := range map[hunt.Shard]string{{}: "2-4", {Index: 2, Count: 4}: "2, 6, 10"} {
-		j := &journal{from: 2, finds: &Finds{Hunt: &scenarios.Hunt{}}, last: scenarios.HuntState{Ran: 3}}
+		j := &journal{from: 2, finds: &Finds{Hunt: &engine.Hunt{}}, last: engine.HuntState{Ran: 3}}
 		j.finds.Hunt.Simctl.Shard = shard
 		if got := j.covered(); got != want {
 			t.Errorf("shard %q has covered %s, want %s", shard, got, want)

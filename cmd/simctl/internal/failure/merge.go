@@ -9,15 +9,15 @@ import (
 	"strings"
 
 	"distsim/internal/hunt"
+	"distsim/internal/hunt/engine"
 	"distsim/internal/plan/matrix"
 	"distsim/internal/text/limited"
 	"distsim/internal/text/textfile"
-	"distsim/scenarios"
 )
 
 // Merge adds up the reports that the shards of one test have printed as JSON.
-func Merge(paths []string) (*scenarios.HuntReport, error) {
-	var sum *scenarios.HuntReport
+func Merge(paths []string) (*engine.HuntReport, error) {
+	var sum *engine.HuntReport
 	for _, path := range paths {
 		rep, err := readShard(path)
 		if err == nil && sum != nil {
@@ -30,9 +30,9 @@ func Merge(paths []string) (*scenarios.HuntReport, error) {
 		sum.Internals().Restore(rep.Doubts)
 	}
 	slices.SortFunc(sum.Shards, func(a, b hunt.ShardRun) int { return cmp.Compare(a.Index, b.Index) })
-	bySeed := func(a, b scenarios.Failure) int { return cmp.Compare(a.Seed, b.Seed) }
+	bySeed := func(a, b engine.Failure) int { return cmp.Compare(a.Seed, b.Seed) }
 	slices.SortStableFunc(sum.Failures, bySeed)
-	sum.Failures = slices.CompactFunc(sum.Failures, func(a, b scenarios.Failure) bool { // each shard may have run the same sample
+	sum.Failures = slices.CompactFunc(sum.Failures, func(a, b engine.Failure) bool { // each shard may have run the same sample
 		return a.Seed == b.Seed && a.Property == b.Property && a.Detail == b.Detail
 	})
 	slices.SortStableFunc(sum.Seen, bySeed)
@@ -45,7 +45,7 @@ func Merge(paths []string) (*scenarios.HuntReport, error) {
 // maxShard is the size in bytes of the largest report.
 const maxShard = 256 << 20
 
-func readShard(path string) (*scenarios.HuntReport, error) {
+func readShard(path string) (*engine.HuntReport, error) {
 	const version, howTo = 1, "write one with --shard K/N --json > FILE"
 	data, err := limited.ReadFile(path, maxShard)
 	if large, ok := errors.AsType[limited.TooLarge](err); ok {
@@ -58,7 +58,7 @@ func readShard(path string) (*scenarios.HuntReport, error) {
 	if json.Unmarshal(textfile.UTF8(data), &outer) == nil && outer.Shard != nil {
 		data = outer.Shard
 	}
-	var rep scenarios.HuntReport
+	var rep engine.HuntReport
 	invalid := func(r hunt.ShardRun) bool { return !r.IsValid() }
 	switch err := json.Unmarshal(textfile.UTF8(data), &rep); {
 	case err != nil:
@@ -71,7 +71,7 @@ func readShard(path string) (*scenarios.HuntReport, error) {
 	return &rep, nil
 }
 
-func addShard(sum, rep *scenarios.HuntReport) error {
+func addShard(sum, rep *engine.HuntReport) error {
 	for _, r := range rep.Shards {
 		switch {
 		case rep.Scenario != sum.Scenario || r.Hunt != sum.Shards[0].Hunt || (rep.Test == nil) != (sum.Test == nil):
@@ -105,7 +105,7 @@ func addShard(sum, rep *scenarios.HuntReport) error {
 }
 
 // addTotals keeps as not tested only what both reports say that of.
-func addTotals(sum, rep *scenarios.HuntReport) {
+func addTotals(sum, rep *engine.HuntReport) {
 	t, other := sum.Test, rep.Test
 	t.SpentNS += other.SpentNS
 	t.StoppedBy = cmp.Or(t.StoppedBy, other.StoppedBy)
@@ -150,7 +150,7 @@ func commonLines(lines, others []string) (common []string) {
 }
 
 // PlanOfEachCause lists a file for each cause of a report that was read from JSON.
-func PlanOfEachCause(rep *scenarios.HuntReport) (plans []string) {
+func PlanOfEachCause(rep *engine.HuntReport) (plans []string) {
 	seen := knownNames(rep)
 	add := func(cause, plan string) {
 		if plan != "" && !seen[cause] && !slices.Contains(plans, plan) {
@@ -169,9 +169,9 @@ func PlanOfEachCause(rep *scenarios.HuntReport) (plans []string) {
 	return plans
 }
 
-func addKnown(sum *scenarios.HuntReport, all []scenarios.KnownCause) {
+func addKnown(sum *engine.HuntReport, all []engine.KnownCause) {
 	for _, k := range all {
-		i := slices.IndexFunc(sum.Known, func(other scenarios.KnownCause) bool { return other.Name == k.Name })
+		i := slices.IndexFunc(sum.Known, func(other engine.KnownCause) bool { return other.Name == k.Name })
 		if i < 0 {
 			sum.Known = append(sum.Known, k)
 			continue

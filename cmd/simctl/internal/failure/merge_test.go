@@ -4,8 +4,8 @@ import (
 	"slices"
 	"testing"
 
+	"distsim/internal/hunt/engine"
 	"distsim/internal/plan/matrix"
-	"distsim/scenarios"
 )
 
 func TestAMergeKeepsWhatNoShardHasTested(t *testing.T) {
@@ -17,10 +17,10 @@ func TestAMergeKeepsWhatNoShardHasTested(t *testing.T) {
 }
 
 func TestASecondCauseOfABatchIsSelectedAndHasAPlan(t *testing.T) {
-	further := scenarios.Failure{Seed: 1, NarrowCause: "recovers", Artifact: "second.yaml"}
-	rep := &scenarios.HuntReport{
-		Causes:   []scenarios.Cause{{NarrowName: "exit", Smallest: 1}},
-		Failures: []scenarios.Failure{{Seed: 1, NarrowCause: "exit", Artifact: "first.yaml", Further: []scenarios.Failure{further}}},
+	further := engine.Failure{Seed: 1, NarrowCause: "recovers", Artifact: "second.yaml"}
+	rep := &engine.HuntReport{
+		Causes:   []engine.Cause{{NarrowName: "exit", Smallest: 1}},
+		Failures: []engine.Failure{{Seed: 1, NarrowCause: "exit", Artifact: "first.yaml", Further: []engine.Failure{further}}},
 	}
 	rep.Coverage.Matrix = &matrix.Report{Cells: []matrix.Entry{{Cause: "exit", Plan: "other.yaml"}, {}, {Cause: "recovers", Plan: "second.yaml"}}}
 	if got, want := PlanOfEachCause(rep), []string{"first.yaml", "second.yaml"}; !slices.Equal(got, want) {
@@ -29,7 +29,7 @@ func TestASecondCauseOfABatchIsSelectedAndHasAPlan(t *testing.T) {
 	if got := new(Finds).Selected(rep); len(got) != 2 {
 		t.Errorf("%d failures are selected, want both", len(got))
 	}
-	rep.Known = []scenarios.KnownCause{{Name: "a broad name", NarrowNames: []string{"recovers"}}}
+	rep.Known = []engine.KnownCause{{Name: "a broad name", NarrowNames: []string{"recovers"}}}
 	if got := FurtherCauses(rep); len(got) > 0 {
 		t.Errorf("an accepted cause is selected: %v", got)
 	}

@@ -10,13 +10,14 @@ import (
 
 	"distsim/cmd/simctl/internal/subject"
 	"distsim/faults"
+	"distsim/internal/hunt/engine"
 	"distsim/scenarios"
 )
 
 // saved is a hunt that has saved the plan of seed 1, with a parameter that tells it from other hunts.
 func saved(t *testing.T, dir string, nodes int) (file string, f *Finds) {
 	f = &Finds{Subject: new(subject.Env).Of(&scenarios.Scenario{Name: "a"}), Dir: dir}
-	x := scenarios.Failure{Seed: 1, Plan: faults.Plan{Version: faults.Version, Scenario: "a", Seed: 1, Params: []faults.Param{{Name: "nodes", Value: fmt.Sprint(nodes)}}}}
+	x := engine.Failure{Seed: 1, Plan: faults.Plan{Version: faults.Version, Scenario: "a", Seed: 1, Params: []faults.Param{{Name: "nodes", Value: fmt.Sprint(nodes)}}}}
 	if err := f.Save(&x); err != nil {
 		t.Error(err)
 	}

@@ -11,6 +11,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"distsim/internal/files"
+	"distsim/internal/hunt/engine"
 	"distsim/internal/report/page"
 	"distsim/internal/shrink/reduce"
 	"distsim/scenarios"
@@ -20,16 +21,16 @@ import (
 const maxCauses = 20
 
 // SmallestOf is the failure of a cause with the fewest faults.
-func SmallestOf(rep *scenarios.HuntReport, c scenarios.Cause) *scenarios.Failure {
-	i := slices.IndexFunc(rep.Failures, func(x scenarios.Failure) bool { return x.Seed == c.Smallest }) // they need not be in order
+func SmallestOf(rep *engine.HuntReport, c engine.Cause) *engine.Failure {
+	i := slices.IndexFunc(rep.Failures, func(x engine.Failure) bool { return x.Seed == c.Smallest }) // they need not be in order
 	return &rep.Failures[i]
 }
 
 // representatives are the runs that --shrink and --html work on: the smallest failure of each cause,
 // and the listed runs with declared violations. A long hunt finds one bug thousands of times, and
 // shrinking a run costs as much as hundreds of seeds.
-func representatives(rep *scenarios.HuntReport) []*scenarios.Failure {
-	var runs []*scenarios.Failure
+func representatives(rep *engine.HuntReport) []*engine.Failure {
+	var runs []*engine.Failure
 	for _, c := range rep.Causes[:min(len(rep.Causes), maxCauses)] {
 		runs = append(runs, SmallestOf(rep, c))
 	}
@@ -41,7 +42,7 @@ func representatives(rep *scenarios.HuntReport) []*scenarios.Failure {
 }
 
 // Selection says which failures are among the representatives; "" if all are.
-func Selection(rep *scenarios.HuntReport) string {
+func Selection(rep *engine.HuntReport) string {
 	switch {
 	case len(rep.Causes) > maxCauses:
 		return fmt.Sprintf("the smallest run of each of the first %d causes (%d of %d failures)", maxCauses, maxCauses, len(rep.Failures))
@@ -52,13 +53,13 @@ func Selection(rep *scenarios.HuntReport) string {
 }
 
 // Selected are the representatives that there is work on: without reports, only those with a plan to shrink.
-func (f *Finds) Selected(rep *scenarios.HuntReport) []*scenarios.Failure {
-	return slices.DeleteFunc(representatives(rep), func(x *scenarios.Failure) bool { return f.HTML == "" && x.Artifact == "" })
+func (f *Finds) Selected(rep *engine.HuntReport) []*engine.Failure {
+	return slices.DeleteFunc(representatives(rep), func(x *engine.Failure) bool { return f.HTML == "" && x.Artifact == "" })
 }
 
 // ProcessAll processes the selected runs of a hunt, several at a time, and writes an index of their reports.
 // Interrupted, it lists those that it has. One worker at a time calls progress.
-func (f *Finds) ProcessAll(ctx context.Context, rep *scenarios.HuntReport, shrink bool, workers int, progress func(done uint64)) error {
+func (f *Finds) ProcessAll(ctx context.Context, rep *engine.HuntReport, shrink bool, workers int, progress func(done uint64)) error {
 	all := f.Selected(rep)
 	entries, done := make([]page.Entry, len(all)), uint64(0)
 	var g errgroup.Group
@@ -92,7 +93,7 @@ func (f *Finds) ProcessAll(ctx context.Context, rep *scenarios.HuntReport, shrin
 }
 
 // causeToKeep is that of a failure, if it could shrink to another cause of the hunt.
-func (f *Finds) causeToKeep(rep *scenarios.HuntReport, x *scenarios.Failure) string {
+func (f *Finds) causeToKeep(rep *engine.HuntReport, x *engine.Failure) string {
 	if len(rep.Causes)+len(FurtherCauses(rep))+len(rep.Known) > 1 && !f.Hunt.OtherBuild {
 		return x.Names().Narrow
 	}
@@ -100,14 +101,14 @@ func (f *Finds) causeToKeep(rep *scenarios.HuntReport, x *scenarios.Failure) str
 }
 
 // Shrink saves the shrunk plan of one failure, and writes no report.
-func (f *Finds) Shrink(ctx context.Context, rep *scenarios.HuntReport, x *scenarios.Failure, search reduce.Options) error {
+func (f *Finds) Shrink(ctx context.Context, rep *engine.HuntReport, x *engine.Failure, search reduce.Options) error {
 	plain := &Finds{Subject: f.Subject, Hunt: f.Hunt, Dir: f.Dir}
 	_, err := plain.entry(ctx, x, Options{Shrink: true, Cause: f.causeToKeep(rep, x), Search: search})
 	return err
 }
 
 // entry runs a find again and processes it. It returns its line of the index, if it has a report.
-func (f *Finds) entry(ctx context.Context, x *scenarios.Failure, o Options) (e page.Entry, err error) {
+func (f *Finds) entry(ctx context.Context, x *engine.Failure, o Options) (e page.Entry, err error) {
 	if x.Report == nil { // from before the hunt was resumed
 		if err := f.Hunt.Again(x); err != nil {
 			return e, err
@@ -127,7 +128,7 @@ func (f *Finds) entry(ctx context.Context, x *scenarios.Failure, o Options) (e p
 	return e, err
 }
 
-func (f *Finds) writeIndex(rep *scenarios.HuntReport, entries []page.Entry) error {
+func (f *Finds) writeIndex(rep *engine.HuntReport, entries []page.Entry) error {
 	title := scenarios.Plural(len(entries), "run")
 	if which := Selection(rep); which != "" && len(entries) == len(representatives(rep)) {
 		title = which

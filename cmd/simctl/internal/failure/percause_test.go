@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"distsim/scenarios"
+	"distsim/internal/hunt/engine"
 )
 
 // However many runs fail, and with however many causes, a bounded number is shrunk and drawn.
@@ -18,11 +18,11 @@ func TestRepresentatives(t *testing.T) {
 		{900, 2, 2, "the smallest run of each cause (2 of 900 failures)"},
 		{900, 900, 20, "the smallest run of each of the first 20 causes (20 of 900 failures)"},
 	} {
-		rep := &scenarios.HuntReport{Causes: make([]scenarios.Cause, tt.causes), Seen: []scenarios.Failure{{Seed: 5}}}
+		rep := &engine.HuntReport{Causes: make([]engine.Cause, tt.causes), Seen: []engine.Failure{{Seed: 5}}}
 		var got, want []uint64
 		for i := range tt.failures {
 			seed, cause := uint64(10*i), &rep.Causes[i%tt.causes]
-			rep.Failures, cause.Seeds = append(rep.Failures, scenarios.Failure{Seed: seed}), append(cause.Seeds, seed)
+			rep.Failures, cause.Seeds = append(rep.Failures, engine.Failure{Seed: seed}), append(cause.Seeds, seed)
 			cause.Smallest = cause.Seeds[0]
 			if i < tt.want {
 				want = append(want, seed)
@@ -39,9 +39,9 @@ func TestRepresentatives(t *testing.T) {
 
 // A hunt lists a nondeterministic seed first, even if a lower one has failed.
 func TestSmallestOfFailuresOutOfOrder(t *testing.T) {
-	rep := &scenarios.HuntReport{Failures: []scenarios.Failure{{Seed: 3}, {Seed: 1}}}
+	rep := &engine.HuntReport{Failures: []engine.Failure{{Seed: 3}, {Seed: 1}}}
 	for _, seed := range []uint64{1, 3} {
-		if got := SmallestOf(rep, scenarios.Cause{Smallest: seed}); got.Seed != seed {
+		if got := SmallestOf(rep, engine.Cause{Smallest: seed}); got.Seed != seed {
 			t.Errorf("got seed %d, want %d", got.Seed, seed)
 		}
 	}

@@ -12,6 +12,7 @@ import (
 	"distsim/cmd/simctl/internal/moves"
 	"distsim/cmd/simctl/internal/whatif"
 	"distsim/internal/describe/story"
+	"distsim/internal/hunt/engine"
 	"distsim/internal/run"
 	"distsim/scenarios"
 )
@@ -174,9 +175,9 @@ func (s *Session) trySeeds(e experiment) (o Outcome, err error) {
 }
 
 // hunt is what the scenario measures, over all seeds.
-func (e experiment) hunt() ([]scenarios.Spread, error) {
+func (e experiment) hunt() ([]engine.Spread, error) {
 	plan := e.Plan()
-	h := scenarios.Hunt{Scenario: e.Scenario, From: plan.Seed, To: plan.Seed + uint64(e.seeds) - 1, Workers: 1, Keep: true}
+	h := engine.Hunt{Scenario: e.Scenario, From: plan.Seed, To: plan.Seed + uint64(e.seeds) - 1, Workers: 1, Keep: true}
 	for _, p := range plan.Params {
 		h.Params = append(h.Params, scenarios.Value{Name: p.Name, Text: p.Value})
 	}

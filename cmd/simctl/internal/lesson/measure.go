@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"distsim/scenarios"
+	"distsim/internal/hunt/engine"
 )
 
 // measure is what is run many times: spread=0s,20ms over 20 seeds, and after a colon the figures that are
@@ -79,7 +79,7 @@ func (s *Session) figures(m measure, value string) (Row, error) {
 		return row, err
 	}
 	for _, name := range m.figures {
-		at := slices.IndexFunc(spreads, func(s scenarios.Spread) bool { return s.Name == name })
+		at := slices.IndexFunc(spreads, func(s engine.Spread) bool { return s.Name == name })
 		if at < 0 {
 			return row, fmt.Errorf("%s does not measure %q", e.Scenario.Name, name)
 		}
@@ -89,13 +89,13 @@ func (s *Session) figures(m measure, value string) (Row, error) {
 }
 
 // middle is the median of a measure, or what a ratio is.
-func middle(s *scenarios.Spread) string {
+func middle(s *engine.Spread) string {
 	ranks, ranked := s.Ranks()
 	switch {
 	case !ranked:
 		x, _ := s.Mean()
 		return decimal(x)
-	case s.Unit == scenarios.OfCount:
+	case s.Unit == engine.OfCount:
 		return strconv.FormatInt(ranks.P50, 10)
 	default:
 		return span(ranks.P50)

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"distsim/cmd/simctl/internal/whatif"
+	"distsim/internal/hunt/engine"
 	"distsim/scenarios"
 )
 
@@ -43,7 +44,7 @@ func (l *Lesson) Open(all []*scenarios.Scenario) (*Session, error) {
 		}
 	}
 	if s.about != "" && !slices.Contains(names, s.about) {
-		return nil, l.at(l.line, fmt.Errorf("about: %s has no property %q%s", l.Scenario, s.about, scenarios.Suggest(s.about, names)))
+		return nil, l.at(l.line, fmt.Errorf("about: %s has no property %q%s", l.Scenario, s.about, engine.Suggest(s.about, names)))
 	}
 	return s, nil
 }

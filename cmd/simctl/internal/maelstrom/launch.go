@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"distsim/cmd/simctl/internal/maelstrom/program"
+	"distsim/internal/hunt/engine"
 	"distsim/internal/kernel/names"
 	"distsim/internal/lazyregexp"
 	"distsim/scenarios"
@@ -25,7 +26,7 @@ func SpecOf(v scenarios.Values) (s program.Spec, err error) {
 		case p.Name == "native":
 			s.Native = p.Text == "true"
 		case list != nil && p.Text != "" && json.Unmarshal([]byte(p.Text), list) != nil:
-			return s, &scenarios.ParamError{Scenario: Name, Name: p.Name, Text: p.Text, Want: "a JSON array of strings"}
+			return s, &engine.ParamError{Scenario: Name, Name: p.Name, Text: p.Text, Want: "a JSON array of strings"}
 		}
 	}
 	return s, s.Check()

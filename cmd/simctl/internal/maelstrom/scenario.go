@@ -13,6 +13,7 @@ import (
 	"distsim/checker/txn"
 	"distsim/faults"
 	"distsim/internal/doubt"
+	"distsim/internal/hunt/engine"
 	"distsim/internal/kernel/names"
 	"distsim/scenarios"
 	"distsim/sim"
@@ -204,7 +205,7 @@ func (o *options) parseLevels() error {
 }
 
 func (o *options) wrong(name, want string) error {
-	return &scenarios.ParamError{Scenario: Name, Name: name, Text: o.Text(name), Want: want}
+	return &engine.ParamError{Scenario: Name, Name: name, Text: o.Text(name), Want: want}
 }
 
 // firstVersion reports whether the clients behave as they did before plans recorded their version.

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"distsim/cmd/simctl/internal/moves"
-	"distsim/scenarios"
+	"distsim/internal/hunt/engine"
 )
 
 // command is one that a line can begin with.
@@ -66,7 +66,7 @@ func find(typed string) (command, error) {
 	}
 	switch len(near) {
 	case 0:
-		return command{}, fmt.Errorf("unknown command %q%s; ? lists the commands", typed, scenarios.Suggest(typed, append(known, moves.Verbs()...)))
+		return command{}, fmt.Errorf("unknown command %q%s; ? lists the commands", typed, engine.Suggest(typed, append(known, moves.Verbs()...)))
 	case 1:
 		return near[0], nil
 	}

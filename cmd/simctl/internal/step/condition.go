@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"distsim/internal/hunt/engine"
 	"distsim/internal/text/phrase"
 	"distsim/scenarios"
 	"distsim/sim"
@@ -157,13 +158,13 @@ func (p *path) place(word string) (sim.NodeID, string, error) {
 		names[i] = phrase.Bare(name)
 	}
 	if id != 0 {
-		return 0, "", fmt.Errorf("%v has no field %q%s", id, field, scenarios.Suggest(field, names))
+		return 0, "", fmt.Errorf("%v has no field %q%s", id, field, engine.Suggest(field, names))
 	}
 	for _, n := range p.trace.Names[1:] {
 		names = append(names, phrase.Bare(n.Name))
 	}
 	names = append(names, slices.Sorted(maps.Keys(kinds()))...)
-	return 0, "", fmt.Errorf("no node, field, message or timer is called %q%s", word, scenarios.Suggest(word, names))
+	return 0, "", fmt.Errorf("no node, field, message or timer is called %q%s", word, engine.Suggest(word, names))
 }
 
 // called reports whether a field has a name, perhaps within a part.

@@ -11,6 +11,7 @@ import (
 
 	"distsim/cmd/simctl/internal/moves"
 	"distsim/faults"
+	"distsim/internal/hunt/engine"
 	"distsim/scenarios"
 	"distsim/sim"
 )
@@ -55,7 +56,7 @@ func (b *Branch) change(parent *Branch, words []string) error {
 func (b *Branch) switchTo(name string) error {
 	s, ok := scenarios.Find(b.all, name)
 	if !ok {
-		return fmt.Errorf("there is no scenario %q%s", name, scenarios.Suggest(name, scenarios.Names(b.all)))
+		return fmt.Errorf("there is no scenario %q%s", name, engine.Suggest(name, engine.Names(b.all)))
 	}
 	b.Scenario, b.edited = s, false
 	b.plan = faults.Plan{Version: faults.Version, Scenario: name, Seed: b.plan.Seed}

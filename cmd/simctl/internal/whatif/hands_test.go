@@ -11,6 +11,7 @@ import (
 	"distsim/cmd/simctl/internal/moves"
 	"distsim/faults"
 	"distsim/internal/dev/testlevel"
+	"distsim/internal/hunt/engine"
 	"distsim/internal/plan/planfile"
 	"distsim/scenarios"
 	"distsim/sim"
@@ -191,7 +192,7 @@ func with(t *testing.T, b *Branch, change string) *Branch {
 // With refuses a move that changes the past, so it is enough that none is refused.
 func TestSweepMovesKeepThePastInEveryScenario(t *testing.T) {
 	sample := []string{"split-brain", "twopc-blocking", "lock", "raft", "redlock", "mvcc", "3pc", "lock-naive-put"}
-	for _, name := range testlevel.Pick(t, sample[:3], sample, scenarios.Names(scenarios.All())) {
+	for _, name := range testlevel.Pick(t, sample[:3], sample, engine.Names(scenarios.All())) {
 		s, _ := scenarios.Find(scenarios.All(), name)
 		t.Run(s.Name, func(t *testing.T) {
 			b := begin(t, s, 1)

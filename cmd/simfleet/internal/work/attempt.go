@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"distsim/cmd/simfleet/internal/broker"
+	"distsim/internal/hunt/engine"
 	"distsim/internal/hunt/remote"
-	"distsim/scenarios"
 )
 
 const (
@@ -28,7 +28,7 @@ func (w *Worker) attempt(ctx context.Context, it *item) error {
 	}
 	r := result{Worker: w.Name}
 	if *lost >= fatalAfter {
-		r.Fatal = &scenarios.Setback{Kind: "fatal", From: it.From, To: it.To, Detail: fmt.Sprintf(
+		r.Fatal = &engine.Setback{Kind: "fatal", From: it.From, To: it.To, Detail: fmt.Sprintf(
 			"seeds %d-%d have killed %d workers; see their logs, or run 'simctl hunt' with these seeds", it.From, it.To, *lost)}
 		return w.write(ctx, it, r, nil)
 	}
@@ -52,7 +52,7 @@ func (w *Worker) attempt(ctx context.Context, it *item) error {
 }
 
 func (w *Worker) run(ctx context.Context, it *item, r result) error {
-	var batch *scenarios.Batch
+	var batch *engine.Batch
 	if it.Hunt.Baseline != "" {
 		it.Hunt.baseline, _ = w.Broker.Object(ctx, it.Hunt.Baseline) // without it, this worker makes the same one
 	}
@@ -75,7 +75,7 @@ func (w *Worker) run(ctx context.Context, it *item, r result) error {
 }
 
 // write stores a result, or compares it with the one that an earlier delivery has left.
-func (w *Worker) write(ctx context.Context, it *item, r result, batch *scenarios.Batch) error {
+func (w *Worker) write(ctx context.Context, it *item, r result, batch *engine.Batch) error {
 	if batch != nil {
 		if err := r.pack(ctx, w.Broker, &it.Hunt, batch); err != nil {
 			return err
@@ -96,10 +96,10 @@ func (w *Worker) write(ctx context.Context, it *item, r result, batch *scenarios
 }
 
 // compare finds the first seed on whose trace two workers disagree.
-func compare(a, b *scenarios.Batch, workerA, workerB string) *scenarios.Setback {
+func compare(a, b *engine.Batch, workerA, workerB string) *engine.Setback {
 	for i := range min(len(a.Hashes), len(b.Hashes)) {
 		if seed := a.From + uint64(i); a.Hashes[i] != b.Hashes[i] {
-			return &scenarios.Setback{Kind: "nondeterministic", From: seed, To: seed, Detail: fmt.Sprintf(
+			return &engine.Setback{Kind: "nondeterministic", From: seed, To: seed, Detail: fmt.Sprintf(
 				"seed %d is not deterministic: its trace hash is %016x on %s and %016x on %s", seed, a.Hashes[i], workerA, b.Hashes[i], workerB)}
 		}
 	}

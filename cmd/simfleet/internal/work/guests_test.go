@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"distsim/internal/guests"
+	"distsim/internal/hunt/engine"
 	"distsim/scenarios"
 	"distsim/sim"
 )
@@ -33,7 +34,7 @@ func TestHuntDrawsGuests(t *testing.T) {
 			addServer(b)
 		}
 	}
-	if r, err := (&scenarios.Hunt{Scenario: s, From: 1, To: 30, Workers: 1, Drawn: true}).Run(t.Context()); err != nil || r.Ran != 30 {
+	if r, err := (&engine.Hunt{Scenario: s, From: 1, To: 30, Workers: 1, Drawn: true}).Run(t.Context()); err != nil || r.Ran != 30 {
 		t.Errorf("got %+v, %v; want 30 runs", r, err)
 	}
 }
@@ -41,7 +42,7 @@ func TestHuntDrawsGuests(t *testing.T) {
 func TestHuntNeedsTheSameGuests(t *testing.T) {
 	guests.Linked = true // before the parallel tests go on
 	defer func() { guests.Linked = false }()
-	record := NewHunt(&scenarios.Hunt{Scenario: withGuest("a"), From: 1, To: 10}, "b")
+	record := NewHunt(&engine.Hunt{Scenario: withGuest("a"), From: 1, To: 10}, "b")
 	for digest, want := range map[string]error{"a": nil, "b": ErrOtherGuests} {
 		if _, err := record.Open([]*scenarios.Scenario{withGuest(digest)}); !errors.Is(err, want) {
 			t.Errorf("with the guest %s: got %v, want %v", digest, err, want)

@@ -17,6 +17,7 @@ import (
 	"distsim/cmd/internal/guestbuild"
 	"distsim/cmd/internal/projects"
 	"distsim/cmd/simfleet/internal/broker"
+	"distsim/internal/hunt/engine"
 	"distsim/scenarios"
 )
 
@@ -70,7 +71,7 @@ const (
 )
 
 // NewHunt is the record of a hunt that has not begun.
-func NewHunt(h *scenarios.Hunt, build string) *Hunt {
+func NewHunt(h *engine.Hunt, build string) *Hunt {
 	guests, _ := guestbuild.Of(h) // the workers report an error
 	record := &Hunt{ID: strings.ToLower(rand.Text()[:10]), Build: build, Guests: guests, Begun: time.Now(), Scenario: h.Scenario.Name, Params: h.Params,
 		From: h.From, To: h.To, For: h.For, Keep: h.Keep, Declared: h.Declared, Drawn: h.Drawn, BlackBox: h.BlackBox, Budget: h.Scenario.Budget,
@@ -88,10 +89,10 @@ func NewHunt(h *scenarios.Hunt, build string) *Hunt {
 var ErrOtherGuests = errors.New("this process cannot build the guests that the hunt began with")
 
 // Open is the hunt that the record describes.
-func (h *Hunt) Open(all []*scenarios.Scenario) (*scenarios.Hunt, error) { return h.OpenWith(all, nil) }
+func (h *Hunt) Open(all []*scenarios.Scenario) (*engine.Hunt, error) { return h.OpenWith(all, nil) }
 
 // OpenWith is Open for a hunt that may be of a Compose project. It is not part of the API.
-func (h *Hunt) OpenWith(all []*scenarios.Scenario, open projects.Opener) (*scenarios.Hunt, error) {
+func (h *Hunt) OpenWith(all []*scenarios.Scenario, open projects.Opener) (*engine.Hunt, error) {
 	found, err := h.scenario(all, open)
 	if err != nil {
 		return nil, err
@@ -133,9 +134,9 @@ func (h *Hunt) scenario(all []*scenarios.Scenario, open projects.Opener) (*scena
 	return found, nil
 }
 
-func (h *Hunt) of(s scenarios.Scenario) *scenarios.Hunt {
+func (h *Hunt) of(s scenarios.Scenario) *engine.Hunt {
 	s.Budget = h.Budget
-	return &scenarios.Hunt{Scenario: s.Accepting(h.Accept), Params: h.Params, From: h.From, To: h.To, Keep: h.Keep, Declared: h.Declared, Drawn: h.Drawn,
+	return &engine.Hunt{Scenario: s.Accepting(h.Accept), Params: h.Params, From: h.From, To: h.To, Keep: h.Keep, Declared: h.Declared, Drawn: h.Drawn,
 		BlackBox: h.BlackBox, For: h.For, Spent: h.Spent}
 }
 

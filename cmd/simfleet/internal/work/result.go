@@ -9,8 +9,8 @@ import (
 
 	"distsim/cmd/simfleet/internal/broker"
 	"distsim/faults"
+	"distsim/internal/hunt/engine"
 	"distsim/internal/plan/planfile"
-	"distsim/scenarios"
 )
 
 // item is a range of seeds with all that a worker needs for it.
@@ -43,20 +43,20 @@ type result struct {
 	Worker string
 	Took   time.Duration
 
-	Data   json.RawMessage    `json:",omitempty"` // a packed batch
-	Object string             `json:",omitempty"` // has one that is too large for a message
-	Fatal  *scenarios.Setback `json:",omitempty"`
-	Error  string             `json:",omitempty"` // why the scenario cannot run a seed
+	Data   json.RawMessage `json:",omitempty"` // a packed batch
+	Object string          `json:",omitempty"` // has one that is too large for a message
+	Fatal  *engine.Setback `json:",omitempty"`
+	Error  string          `json:",omitempty"` // why the scenario cannot run a seed
 }
 
 // packed is a batch whose plans are objects.
 type packed struct {
-	*scenarios.Batch
+	*engine.Batch
 	PlanObjects map[uint64]string
 }
 
 // pack puts a batch into the result, and what does not fit into the object store.
-func (r *result) pack(ctx context.Context, b *broker.Broker, h *Hunt, batch *scenarios.Batch) (err error) {
+func (r *result) pack(ctx context.Context, b *broker.Broker, h *Hunt, batch *engine.Batch) (err error) {
 	// Objects are named by their content: a second delivery cannot change what the first has written.
 	put := func(kind string, seed uint64, extension string, data []byte) (string, error) {
 		sum := sha256.Sum256(data)
@@ -82,7 +82,7 @@ func (r *result) pack(ctx context.Context, b *broker.Broker, h *Hunt, batch *sce
 }
 
 // unpack is the batch with its plans. The error of a fatal range is a *scenarios.Setback.
-func (r *result) unpack(ctx context.Context, b *broker.Broker) (batch *scenarios.Batch, err error) {
+func (r *result) unpack(ctx context.Context, b *broker.Broker) (batch *engine.Batch, err error) {
 	data := r.Data
 	switch {
 	case r.Fatal != nil:
@@ -94,7 +94,7 @@ func (r *result) unpack(ctx context.Context, b *broker.Broker) (batch *scenarios
 			return nil, err
 		}
 	}
-	p := packed{Batch: &scenarios.Batch{Plans: map[uint64]faults.Plan{}}}
+	p := packed{Batch: &engine.Batch{Plans: map[uint64]faults.Plan{}}}
 	if err := json.Unmarshal(data, &p); err != nil || len(p.Hashes) == 0 || len(p.Hashes) > mostSeeds || len(p.PlanObjects) > len(p.Hashes) {
 		return nil, fmt.Errorf("a result of worker %s is damaged", r.Worker)
 	}

@@ -8,24 +8,25 @@ import (
 	"strings"
 
 	"distsim/cmd/simfleet/internal/broker"
+	"distsim/internal/hunt/engine"
 	"distsim/internal/run"
 	"distsim/scenarios"
 )
 
 // recheck is the outcome of running a hunt's first seeds again at its end. It is stored because no other
 // build can repeat it.
-type recheck struct{ Setback *scenarios.Setback }
+type recheck struct{ Setback *engine.Setback }
 
 // SaveRecheck makes hunt store the outcome of its determinism check when it ends.
-func (w *Watcher) SaveRecheck(hunt *scenarios.Hunt) {
+func (w *Watcher) SaveRecheck(hunt *engine.Hunt) {
 	hunt.Every = math.MaxInt64
-	hunt.Save = func(state scenarios.HuntState) {
+	hunt.Save = func(state engine.HuntState) {
 		if !state.Over || w.Hunt.State != Done {
 			return
 		}
 		ctx, cancel := context.WithTimeout(context.Background(), farewell)
 		defer cancel()
-		var final struct{ Report scenarios.HuntReport }
+		var final struct{ Report engine.HuntReport }
 		err := json.Unmarshal(state.Data, &final)
 		if err == nil {
 			_, err = broker.First(ctx, w.Broker, w.Hunt.key("recheck"), recheckOf(&final.Report))
@@ -36,14 +37,14 @@ func (w *Watcher) SaveRecheck(hunt *scenarios.Hunt) {
 	}
 }
 
-func recheckOf(r *scenarios.HuntReport) recheck {
+func recheckOf(r *engine.HuntReport) recheck {
 	for _, x := range r.Failures {
 		if x.Property == run.DeterministicProperty {
-			return recheck{&scenarios.Setback{Kind: "nondeterministic", From: x.Seed, To: x.Seed,
+			return recheck{&engine.Setback{Kind: "nondeterministic", From: x.Seed, To: x.Seed,
 				Detail: fmt.Sprintf("seed %d is not deterministic: %s", x.Seed, x.Detail)}}
 		}
 		if strings.HasPrefix(x.Cause, "frozen: two nodes share") { // which only a repeated seed shows, so no batch has it
-			return recheck{&scenarios.Setback{Kind: x.Property, From: x.Seed, To: x.Seed, Detail: fmt.Sprintf("seed %d: %s", x.Seed, x.Detail)}}
+			return recheck{&engine.Setback{Kind: x.Property, From: x.Seed, To: x.Seed, Detail: fmt.Sprintf("seed %d: %s", x.Seed, x.Detail)}}
 		}
 	}
 	return recheck{r.Setback}
@@ -51,7 +52,7 @@ func recheckOf(r *scenarios.HuntReport) recheck {
 
 // Stored is the hunt as another build has stored it. Its report needs no scenario: if this program lacks
 // the one that was hunted, Scenario has only a name.
-func (w *Watcher) Stored(all []*scenarios.Scenario) *scenarios.Hunt {
+func (w *Watcher) Stored(all []*scenarios.Scenario) *engine.Hunt {
 	s, err := w.Hunt.scenario(all, w.Projects)
 	if err != nil {
 		s = &scenarios.Scenario{Name: w.Hunt.Scenario}
@@ -62,7 +63,7 @@ func (w *Watcher) Stored(all []*scenarios.Scenario) *scenarios.Hunt {
 }
 
 // readStored is Read, and then the stored determinism check.
-func (w *Watcher) readStored(ctx context.Context, enter func(*scenarios.Batch) (bool, error)) error {
+func (w *Watcher) readStored(ctx context.Context, enter func(*engine.Batch) (bool, error)) error {
 	if err := w.Read(ctx, enter); err != nil {
 		return err
 	}

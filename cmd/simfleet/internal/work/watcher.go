@@ -10,8 +10,8 @@ import (
 
 	"distsim/cmd/internal/projects"
 	"distsim/cmd/simfleet/internal/broker"
+	"distsim/internal/hunt/engine"
 	"distsim/internal/run"
-	"distsim/scenarios"
 )
 
 const (
@@ -26,7 +26,7 @@ type Watcher struct {
 	Lease  time.Duration
 	Note   func(string)
 
-	enter    func(*scenarios.Batch) (bool, error)
+	enter    func(*engine.Batch) (bool, error)
 	supply   supply
 	over     bool   // the hunt wants no more results
 	unusable bool   // the result that is due cannot be entered
@@ -37,7 +37,7 @@ type Watcher struct {
 
 // Read enters the results that there are, and changes nothing. It reports an unfinished hunt as
 // interrupted.
-func (w *Watcher) Read(ctx context.Context, enter func(*scenarios.Batch) (bool, error)) error {
+func (w *Watcher) Read(ctx context.Context, enter func(*engine.Batch) (bool, error)) error {
 	h, recorded := w.Hunt, w.Hunt.Ran
 	w.enter, h.Ran, h.Failures = enter, 0, 0
 	err := w.collect(ctx)
@@ -54,7 +54,7 @@ func (w *Watcher) Read(ctx context.Context, enter func(*scenarios.Batch) (bool, 
 }
 
 // Watch begins a round, and offers work and enters results until the hunt is over or stopped.
-func (w *Watcher) Watch(ctx context.Context, enter func(*scenarios.Batch) (bool, error)) error {
+func (w *Watcher) Watch(ctx context.Context, enter func(*engine.Batch) (bool, error)) error {
 	err := w.Read(ctx, enter)
 	if w.Hunt.State == Done || ctx.Err() != nil {
 		return err
@@ -64,7 +64,7 @@ func (w *Watcher) Watch(ctx context.Context, enter func(*scenarios.Batch) (bool,
 		err = w.round(ctx)
 	}
 	state := Stopped
-	if err == nil || !w.unusable && errors.As(err, new(*scenarios.Setback)) {
+	if err == nil || !w.unusable && errors.As(err, new(*engine.Setback)) {
 		state = Done
 	}
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), farewell)
@@ -175,7 +175,7 @@ func (w *Watcher) review(ctx context.Context) (err error) {
 
 // disagreement is the setback that a second delivery has shown, if one has.
 func (w *Watcher) disagreement(ctx context.Context) error {
-	setback, err := broker.Get[scenarios.Setback](ctx, w.Broker, w.Hunt.key("differs"))
+	setback, err := broker.Get[engine.Setback](ctx, w.Broker, w.Hunt.key("differs"))
 	if setback != nil {
 		return setback
 	}

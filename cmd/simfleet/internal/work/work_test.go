@@ -13,6 +13,7 @@ import (
 
 	"distsim/cmd/simfleet/internal/broker"
 	"distsim/internal/dev/sweep"
+	"distsim/internal/hunt/engine"
 	"distsim/scenarios"
 	"distsim/sim"
 )
@@ -25,7 +26,7 @@ func must[T any](value T, err error) T {
 }
 
 // harness is a real server, a worker that has not begun, and a hunt of ten seeds that each call step.
-func harness(t *testing.T, step func(seed uint64)) (*Worker, *scenarios.Hunt, *Watcher) {
+func harness(t *testing.T, step func(seed uint64)) (*Worker, *engine.Hunt, *Watcher) {
 	t.Parallel()
 	note := func(string) {}
 	b := must(broker.Embed(t.Context(), t.TempDir(), note))
@@ -34,7 +35,7 @@ func harness(t *testing.T, step func(seed uint64)) (*Worker, *scenarios.Hunt, *W
 		Declare: func(scenarios.Values) scenarios.Declaration { return scenarios.Declaration{Chaos: time.Second} },
 		Config:  func(scenarios.Values) sim.Config { return sim.Config{} },
 		Build:   func(b *scenarios.Build) { b.World.AddServer(sim.Go(func(*sim.Proc) { step(b.World.Seed()) })) }}
-	h := &scenarios.Hunt{Scenario: s, From: 1, To: 10, Keep: true}
+	h := &engine.Hunt{Scenario: s, From: 1, To: 10, Keep: true}
 	watcher := &Watcher{Broker: b, Hunt: NewHunt(h, "b"), Lease: broker.MinLease, Note: note}
 	h.Crew = watcher.Watch
 	return &Worker{Member: broker.Member{Build: "b", Lanes: 1}, Broker: b, Scenarios: []*scenarios.Scenario{s}, Note: note}, h, watcher

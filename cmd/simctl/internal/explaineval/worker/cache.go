@@ -11,6 +11,7 @@ import (
 
 	"distsim/cmd/simctl/internal/explaineval/oracle"
 	"distsim/faults"
+	"distsim/internal/hunt/engine"
 	"distsim/internal/plan/planfile"
 	"distsim/internal/report/triage"
 	"distsim/internal/run"
@@ -136,7 +137,7 @@ func (w *worker) huntAndShrink() (problem string, err error) {
 }
 
 func (w *worker) huntScenario() (failed *run.Result, property string, err error) {
-	h := &scenarios.Hunt{Scenario: w.scenario, From: w.Base, To: w.Base + maxSeeds - 1, Workers: 1, Drawn: w.Drawn, BlackBox: w.BlackBox}
+	h := &engine.Hunt{Scenario: w.scenario, From: w.Base, To: w.Base + maxSeeds - 1, Workers: 1, Drawn: w.Drawn, BlackBox: w.BlackBox}
 	for _, setting := range w.Set {
 		name, text, _ := strings.Cut(setting, "=")
 		h.Params = append(h.Params, scenarios.Value{Name: name, Text: text})

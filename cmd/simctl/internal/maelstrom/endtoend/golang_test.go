@@ -16,8 +16,8 @@ import (
 	"distsim/internal/dev/sweep"
 	"distsim/internal/dev/testlevel"
 	"distsim/internal/explain/outline"
+	"distsim/internal/hunt/engine"
 	"distsim/internal/run"
-	"distsim/scenarios"
 )
 
 // goSolutions has a package of testdata/maelstrom/go, and its arguments, for each challenge.
@@ -98,11 +98,11 @@ func (s solution) solves(t *testing.T, from, to int) {
 	}
 	s.flags += " --json"
 	out := s.passes(t, from, to)
-	var report struct{ Measures []scenarios.Spread }
+	var report struct{ Measures []engine.Spread }
 	if err := json.NewDecoder(strings.NewReader(out[max(0, strings.Index(out, "{")):])).Decode(&report); err != nil {
 		t.Fatal(err)
 	}
-	measures := map[string]*scenarios.Spread{}
+	measures := map[string]*engine.Spread{}
 	for _, m := range report.Measures {
 		measures[m.Name] = &m
 	}
