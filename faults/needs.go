@@ -12,7 +12,7 @@ import (
 
 // CheckKinds says which of the model's kinds no planner can ever draw, because there
 // is no such fault or because a bound that it needs is missing: a test under such a
-// model would pass without having tried anything. [Needs] lists the bounds.
+// model would pass without having tried anything. docs/faults.md lists the bounds.
 func (m Model) CheckKinds() error {
 	if len(m.Kinds) == 0 {
 		return nil
@@ -77,13 +77,6 @@ func (m Model) CheckWorld(servers int) error {
 	}
 	return fmt.Errorf("the world has %s, and a fault among %s needs %d: no run would have one",
 		count(servers, "server"), namesOf(m.Kinds), least)
-}
-
-// Needs says in words which of a Model's fields a kind needs before it is drawn, such
-// as "MaxDown of 1 or more"; "" if none. A kind among ClientKinds does without MaxDown.
-func Needs(k Kind) string {
-	f, _ := OfKind(k)
-	return strings.Join(mapped(needsOf(f, Model{}), need.String), ", ")
 }
 
 // need is a bound without which a kind is never drawn.

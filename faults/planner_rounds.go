@@ -16,7 +16,7 @@ import (
 type RoundMode uint8
 
 const (
-	RoundsByDefault       RoundMode = iota // like RoundsOn in a simtest.Config with VarySeeds, and otherwise like RoundsOff
+	RoundsByDefault       RoundMode = iota // like RoundsOn in a Config from simtest.Standard, and otherwise like RoundsOff
 	RoundsOn                               // rounds use every fault that the model allows
 	RoundsWithinMost                       // like RoundsOn, but no message type is dropped for a whole run
 	RoundsWithoutOmission                  // like RoundsOn, but no message is dropped because of its type

@@ -9,7 +9,7 @@ import (
 	"distsim/faults"
 	"distsim/internal/dev/sweep"
 	"distsim/internal/dev/testlevel"
-	"distsim/internal/hunt/engine"
+	"distsim/internal/report/triage"
 	"distsim/internal/run"
 	"distsim/internal/shrink"
 	"distsim/internal/shrink/reduce"
@@ -53,13 +53,24 @@ func firstFailing(t *testing.T, s *Scenario, base uint64) *Run {
 
 var shrinkings sync.Map
 
+// shrunkRun is a small run that fails as a larger one did.
+type shrunkRun struct {
+	*Run
+	Search shrink.Found
+}
+
 // shrinkOnce shrinks a run of firstFailing. Tests that ask for the same share the result.
-func shrinkOnce(s *Scenario, failing *Run, property string, keepClients bool) (*engine.Shrunk, error) {
+func shrinkOnce(s *Scenario, failing *Run, property string, keepClients bool) (*shrunkRun, error) {
 	key := [...]any{s.Name, failing.Plan.Seed, property, keepClients}
-	once, _ := shrinkings.LoadOrStore(key, sync.OnceValues(func() (*engine.Shrunk, error) {
-		return s.Shrink(failing.Result, property, reduce.Options{KeepClients: keepClients})
+	once, _ := shrinkings.LoadOrStore(key, sync.OnceValues(func() (*shrunkRun, error) {
+		f, err := triage.Run(s.Subject(), failing.Result, triage.Options{Property: property, Search: reduce.Options{KeepClients: keepClients}})
+		if err != nil {
+			return nil, err
+		}
+		small, err := s.Run(f.Search.Plan, Options{})
+		return &shrunkRun{small, f.Search}, err
 	}))
-	return once.(func() (*engine.Shrunk, error))()
+	return once.(func() (*shrunkRun, error))()
 }
 
 // The earliest violation of every broken scenario is shrunk to what a person can take in at a glance, from

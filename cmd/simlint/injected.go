@@ -15,11 +15,10 @@ import (
 
 // settable are the variables of distsim that another of its packages may set, each with the reason.
 var settable = map[string]string{
-	self.Prefix + "cmd/internal/projects.Default": "released programs rely on cli.Extend to let their own workers open projects",
-	self.Prefix + "testdata/bugswitch.Off":        "it breaks a cycle: patched protocols ask it, and the program that measures them imports those",
-	self.Prefix + "internal/run.BuildID":          "it is a released variable with a default, which only the support for tests replaces",
-	self.Prefix + "internal/guests/system/hooks":  "they break a cycle: the patched runtime calls the system layer, which imports the runtime",
-	self.Prefix + "internal/guests.Linked":        "it is no function, and tells whether package guest is linked, which no import can",
+	self.Prefix + "testdata/bugswitch.Off":       "it breaks a cycle: patched protocols ask it, and the program that measures them imports those",
+	self.Prefix + "internal/run.BuildID":         "it is a released variable with a default, which only the support for tests replaces",
+	self.Prefix + "internal/guests/system/hooks": "they break a cycle: the patched runtime calls the system layer, which imports the runtime",
+	self.Prefix + "internal/guests.Linked":       "it is no function, and tells whether package guest is linked, which no import can",
 }
 
 // injected lists where a package of distsim, outside its tests, sets a variable of another. A call through such

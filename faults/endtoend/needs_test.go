@@ -3,6 +3,7 @@ package faults_test
 import (
 	"fmt"
 	"reflect"
+	"regexp"
 	"slices"
 	"sort"
 	"strings"
@@ -45,10 +46,20 @@ func enough(m faults.Model) faults.Model {
 	return m
 }
 
+// needsOf says in words which fields of a Model a kind needs, such as "MaxDown of 1 or more". It asks a model that has none.
+func needsOf(k faults.Kind) string {
+	err := faults.Model{Kinds: []faults.Kind{k}, CrashModels: []sim.CrashModel{}}.CheckKinds()
+	var needs []string
+	for _, match := range regexp.MustCompile(` needs (.*), which is `).FindAllStringSubmatch(fmt.Sprint(err), -1) {
+		needs = append(needs, match[1])
+	}
+	return strings.Join(needs, ", ")
+}
+
 // needed lists the fields of a Model that a kind needs.
 func needed(k faults.Kind) []string {
 	var fields []string
-	for _, need := range strings.Split(faults.Needs(k), ", ") {
+	for _, need := range strings.Split(needsOf(k), ", ") {
 		if field, _, ok := strings.Cut(need, " of "); ok {
 			fields = append(fields, field)
 		}
@@ -106,7 +117,7 @@ func TestCheckKindsAsksForWhatPlannersNeed(t *testing.T) {
 			m := without(m, field)
 			err := m.CheckKinds()
 			if needs := slices.Contains(needed(k), field); needs != (err != nil) || everDrawn(m) == needs {
-				t.Errorf("%s without %s: %v, ever drawn: %t; its method needs lists %q", k, field, err, everDrawn(m), faults.Needs(k))
+				t.Errorf("%s without %s: %v, ever drawn: %t; its method needs lists %q", k, field, err, everDrawn(m), needsOf(k))
 			}
 		}
 	}

@@ -241,7 +241,7 @@ func standardKinds() string {
 // conditions says which bounds of a model a kind needs, and how many servers.
 func conditions(k faults.Kind) string {
 	var out string
-	if needs := faults.Needs(k); needs != "" {
+	if needs := needsOf(k); needs != "" {
 		out += "\nSeeds generate it only if the fault model (`faults.Model`) has " + boundsInWords(needs) + ".\n"
 	}
 	m, servers := faults.Model{Kinds: []faults.Kind{k}}, 0

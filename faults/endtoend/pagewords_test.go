@@ -34,7 +34,7 @@ func inPlanTerms(f faults.Fault, doc string) string {
 	return "`" + string(f.Kind()) + "`" + apiName.ReplaceAllString(doc, "`$0`")
 }
 
-// boundsInWords turns the result of faults.Needs into a phrase.
+// boundsInWords turns the result of needsOf into a phrase.
 func boundsInWords(needs string) string {
 	needs = strings.NewReplacer(
 		"CrashModels of one or more, or nil", "`CrashModels` unset or with at least one entry",

@@ -1,18 +1,12 @@
 // Package shrink reduces a failing plan to the few faults that matter.
 //
-// Use [Search], or [distsim/internal/shrink/reduce.Reduce], which calls it for any simulated system. [Shrink] is deprecated.
+// [Search] removes faults, operations, machines and time, as long as the plan still fails.
+// [distsim/internal/shrink/reduce.Reduce] calls it for any simulated system.
 //
-// What holds for Shrink: the result fails as judged by the caller, no single fault,
-// override or listed operation of it can be removed (unless the budget ran out,
-// which it says), and the same input gives the same result with the same number
-// of re-runs. Limits: it is a local minimum, not the least there is; and it is
-// only as good as the identities that keep the rest of a run as it was when one
-// fault is removed.
+// The same input gives the same result. The result is a local minimum, and it is only as good as the identities that keep
+// the rest of a run as it was when one fault is removed.
 //
-// Search goes further: it also removes operations, machines and time, where a System can run such plans,
-// and weighs what is left. Package internal/shrink/reduce has one for any simulated system.
-//
-// Contents: shrink.go the order of things · list.go removing from a list ·
+// Contents: list.go selecting from a list of faults ·
 // milder.go shorter and weaker faults · search.go a search · found.go what it lowers ·
 // searcher.go its budget and its best plan · passes.go how it lowers that, times.go and
 // in time · worlds.go other seeds and smaller worlds · leaps.go large random reductions ·

@@ -1,6 +1,7 @@
 package shrink
 
 import (
+	"errors"
 	"fmt"
 
 	"distsim/faults"
@@ -118,3 +119,9 @@ func (s *searcher) small(f *Found) bool {
 	}
 	return f.Small()
 }
+
+// Two ways for a plan not to be shrunk.
+var (
+	ErrDrawn = errors.New("this plan's faults are generated from its seed; record the run first, so that they are listed")
+	ErrHolds = errors.New("the plan does not fail")
+)

@@ -6,6 +6,7 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/dev/testlevel"
+	"distsim/internal/shrink/ddmin"
 	"distsim/sim"
 )
 
@@ -136,7 +137,7 @@ func TestKeyedIdentitiesMakeShrinkingWork(t *testing.T) {
 		}
 		for _, p := range found {
 			removed, n := p.Faults, 0
-			removed = remove(removed, func(rest []faults.Entry) bool {
+			removed, _ = ddmin.Least(removed, ddmin.LastToFirst, func() bool { return false }, func(rest []faults.Entry) bool {
 				n++
 				q := p
 				q.Faults = rest

@@ -4,15 +4,8 @@ import (
 	"slices"
 
 	"distsim/faults"
-	"distsim/internal/shrink/ddmin"
 	"distsim/sim"
 )
-
-// remove drops elements while the rest still fails, the last ones first: what comes after the failure is dropped soonest.
-func remove[T any](list []T, fails func([]T) bool) []T {
-	list, _ = ddmin.Least(list, ddmin.LastToFirst, func() bool { return false }, fails)
-	return list
-}
 
 // only is the faults that satisfy a condition, in a new list that is never nil.
 func only(all []faults.Entry, keep func(faults.Entry) bool) []faults.Entry {

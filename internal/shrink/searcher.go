@@ -1,7 +1,9 @@
 package shrink
 
 import (
+	"fmt"
 	"slices"
+	"strings"
 
 	"distsim/faults"
 )
@@ -221,4 +223,20 @@ func cut(p faults.Plan, seen Seen) faults.Plan {
 	}
 	p.Quotas = seen.Asked
 	return p
+}
+
+// fingerprint tells candidates apart by the parts that shrinking changes.
+func fingerprint(p faults.Plan) string {
+	var b strings.Builder
+	for _, e := range p.Faults {
+		fmt.Fprintln(&b, e)
+	}
+	for _, o := range p.Overrides {
+		fmt.Fprintln(&b, o, o.ID.Copy)
+	}
+	if p.Workload != nil {
+		fmt.Fprintln(&b, p.Workload.Calls)
+	}
+	fmt.Fprintln(&b, p.Seed, p.Calm, p.Quotas, p.Params)
+	return b.String()
 }

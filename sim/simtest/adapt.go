@@ -73,7 +73,7 @@ func (c resolved) adapted(plan faults.Plan, build func(w *sim.World)) (*run.Syst
 		control := c.measure(build).control
 		startup, scale.Awaited = control.Startup, control.Awaited
 		scale.Test = c.scheduleOf(plan, build)
-		maySpare := c.VarySeeds && c.Probe == nil && plan.Rules().Has(semantics.SpareFirstOperation) && control.HasFewOperations()
+		maySpare := c.varySeeds && c.Probe == nil && plan.Rules().Has(semantics.SpareFirstOperation) && control.HasFewOperations()
 		scale.SparesFirst = maySpare && scale.Test.Recipe(plan.Seed).SparesFirst
 		scale.KeepsRecords = c.audience == advice.Compose && (c.Probe != nil || control.Cost.SharesBoots())
 	} else if scale.Awaited != nil {
@@ -137,7 +137,7 @@ func (c resolved) withBudget(m *measured, plan faults.Plan, recipe schedule.Reci
 	if !rules.Has(semantics.FaultsAfterClients) {
 		scale.Chaos, scale.LateWork = scale.Chaos-scale.LateWork, 0
 	}
-	if !c.VarySeeds || !rules.Has(semantics.BootBudget) || plan.Faults != nil || c.Script != nil || len(c.Faults.Kinds) == 0 || c.noFaults {
+	if !c.varySeeds || !rules.Has(semantics.BootBudget) || plan.Faults != nil || c.Script != nil || len(c.Faults.Kinds) == 0 || c.noFaults {
 		return scale
 	}
 	if plan.Start == 0 {
@@ -173,7 +173,7 @@ func (c resolved) withLongWorkload(scale timescale.Scale, plan faults.Plan) time
 // aging is that of a test of handlers. It does not apply if the test sets the length of its fault phase or has a setup,
 // since it may then count on the time at which the clients begin.
 func (c resolved) aging(m *measured) (_ schedule.Aging, applies bool) {
-	applies = c.VarySeeds && m.scale.Quiet == 0 && m.control.Servers > 0 && c.Chaos == 0 && c.Setup == nil && !c.listsFaults
+	applies = c.varySeeds && m.scale.Quiet == 0 && m.control.Servers > 0 && c.Chaos == 0 && c.Setup == nil && !c.listsFaults
 	return schedule.Aging{Timeout: m.scale.Timeout, PerMinute: m.idle.PerMinute(), Events: m.control.Events}, applies
 }
 

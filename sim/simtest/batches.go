@@ -21,7 +21,7 @@ func (r *runner) outlastsRapid() bool {
 	chosen := testing.Short() || os.Getenv("RAPID_CHECKS") != "" || rapidFlag[int]("checks") != rapidChecks
 	flag.Visit(func(f *flag.Flag) { chosen = chosen || f.Name == "rapid.checks" })
 	_, draws := r.cfg.System.(drawsParams)
-	standard := r.cfg.StopEarly || r.cfg.VarySeeds || draws
+	standard := r.cfg.StopEarly || r.cfg.varySeeds || draws
 	return r.order.isTimed() || standard && !chosen && r.order.to > rapidChecks
 }
 

@@ -113,7 +113,7 @@ func TestPassNamesTheFaultsThatWereOff(t *testing.T) {
 		{Standard(), func(*sim.Env) {}, ""},
 		{Standard(), wall, "clock offsets, although db reads the wall clock; see Config.WithClockSkew"},
 		{Standard(), elapsed, "clock drift, although db measures time; see Config.WithClockSkew"},
-		{Standard().WithClockFaults(100, time.Second), wall, ""},
+		{Standard().WithClockSkew(100, time.Second), wall, ""},
 		{Standard(), disk, `disk errors, although db syncs files; add cfg.Faults.Kinds = append(cfg.Faults.Kinds, "sync_fail", "disk_full", "read_error")`},
 		{Standard().Without("crash"), disk, "crashes, although db syncs files"},
 		{failing, disk, ""},

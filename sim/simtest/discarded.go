@@ -71,4 +71,4 @@ func callOn(n ast.Node) (x, name string, args []ast.Expr) {
 }
 
 // addingOptions are the methods that return a Config with more faults.
-var addingOptions = []string{"WithClientCrashes", "WithClockFaults", "WithClockSkew", "WithDroppedConnections"}
+var addingOptions = []string{"WithClientCrashes", "WithClockSkew", "WithDroppedConnections"}

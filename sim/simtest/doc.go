@@ -24,7 +24,7 @@
 // or by setting its fields.
 //
 // For full control, write your own model in Config.Faults. Each kind of fault needs certain limits,
-// such as MaxDown for a crash (see [faults.Needs] and docs/faults.md). A kind without them is an error,
+// such as MaxDown for a crash (see docs/faults.md). A kind without them is an error,
 // because it would never be injected. So is a world with too few servers for any of the model's kinds.
 //
 // # A run

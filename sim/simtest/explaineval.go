@@ -26,7 +26,8 @@ func Fixture(name string) (s reduce.Subject, o triage.Options, ok bool) {
 	case "vr":
 		build = vr.Cluster(vr.Correct)
 	case "primarybackup":
-		build, cfg = primarybackup.Cluster(primarybackup.Correct), cfg.Protect(primarybackup.ViewServer).WithClockFaults(primarybackup.DriftPPM, 0)
+		build, cfg = primarybackup.Cluster(primarybackup.Correct), cfg.Protect(primarybackup.ViewServer).WithClockSkew(primarybackup.DriftPPM, 0)
+		cfg.Faults.ClockSkew = false
 	default:
 		return s, o, false
 	}

@@ -27,7 +27,7 @@ func (c Config) ignored() (all doubt.List) {
 		}
 	}
 	add(c.Budget > 0 && c.Budget < checker.DefaultBudget, "Budget", fmt.Sprintf("it can only raise the budget of a checker, which is %d by default", checker.DefaultBudget), "")
-	add(c.StopEarly && !c.hasDefaultBudget() && !c.Adapt && !c.VarySeeds, "StopEarly", "Seeds is not 3,000", "remove Config.StopEarly, and set SIM_CPU_TIME instead")
+	add(c.StopEarly && !c.hasDefaultBudget() && !c.Adapt && !c.varySeeds, "StopEarly", "Seeds is not 3,000", "remove Config.StopEarly, and set SIM_CPU_TIME instead")
 	hasModel := !reflect.ValueOf(c.Faults).IsZero()
 	if c.System != nil {
 		const reason = "Config.System has its own phases, faults and checks"
@@ -35,7 +35,6 @@ func (c Config) ignored() (all doubt.List) {
 		add(c.Quiet != 0, "Quiet", reason, "")
 		add(c.RestWithin != 0, "RestWithin", reason, "")
 		add(hasModel, "Faults", reason, "")
-		add(c.KeepClientPauses, "KeepClientPauses", reason, "")
 		add(c.AllowWaiting, "AllowWaiting", reason, "")
 		add(c.ExtraChecks, "ExtraChecks", reason, "")
 		return all
@@ -46,8 +45,10 @@ func (c Config) ignored() (all doubt.List) {
 	m := c.Faults
 	add(c.Chaos > 0 && c.Chaos < time.Millisecond && len(m.Kinds) > 0, "Chaos", fmt.Sprintf("%v is too short for faults", c.Chaos), "give Config.Chaos a unit, as in 500*time.Millisecond")
 	add(hasModel && len(m.Kinds) == 0 && !m.Scenes, "Faults", "its Kinds are empty", "list the faults to inject in Config.Faults.Kinds")
-	losesPauses := c.KeepClientPauses && c.VarySeeds && len(m.ClientKinds) > 1 && m.Allows("pause") && !slices.Contains(m.ClientKinds, "pause")
-	add(losesPauses, "KeepClientPauses", `Faults.ClientKinds has more than "crash"`, `add "pause" to Config.Faults.ClientKinds`)
+	losesPauses := c.keepClientPauses && c.varySeeds && len(m.ClientKinds) > 1 && m.Allows("pause") && !slices.Contains(m.ClientKinds, "pause")
+	if losesPauses {
+		all.Add(doubt.New(doubt.UnusedSetting, `add "pause" to Config.Faults.ClientKinds`, `Config.Faults.ClientKinds has more than "crash", so clients are no longer paused`))
+	}
 	kinds := slices.Concat(m.Kinds, m.ThoroughKinds, m.ClientKinds)
 	limit := func(isSet bool, field string, users ...faults.Kind) {
 		used := slices.ContainsFunc(users, func(k faults.Kind) bool { return slices.Contains(kinds, k) })

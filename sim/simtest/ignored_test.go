@@ -18,7 +18,7 @@ import (
 )
 
 // withAnySystem are the fields that take effect beside Config.System.
-var withAnySystem = strings.Fields("Seeds Parallel KeepGoing Accept AllowNoSuccess Date FileSystem Demand FreezeCheck System Params Repeat Hang Records VarySeeds")
+var withAnySystem = strings.Fields("Seeds Parallel KeepGoing Accept AllowNoSuccess Date FileSystem Demand FreezeCheck System Params Repeat Hang Records")
 
 // setAny gives a field some value that is not zero.
 func setAny(v reflect.Value) {
@@ -68,11 +68,11 @@ func TestFieldsThatCannotTakeEffect(t *testing.T) {
 	drifting.Faults.DriftPPM = 1000
 	isolated.Faults.ClientKinds = append(isolated.Faults.ClientKinds, "slow")
 	for field, cfg := range map[string]Config{
-		"Faults.DriftPPM":  drifting,
-		"KeepClientPauses": isolated,
-		"Faults":           {Faults: faults.Model{MaxDown: 1}},
-		"StopEarly":        {StopEarly: true},
-		"Budget":           {Budget: 10},
+		"Faults.DriftPPM":    drifting,
+		"Faults.ClientKinds": isolated,
+		"Faults":             {Faults: faults.Model{MaxDown: 1}},
+		"StopEarly":          {StopEarly: true},
+		"Budget":             {Budget: 10},
 	} {
 		if got := cfg.ignored(); len(got) != 1 || !strings.HasPrefix(got[0].Text, "Config."+field+" ") {
 			t.Errorf("%s: got %q, want one line about that field", field, got)

@@ -338,6 +338,8 @@ func twoClocks(bound time.Duration) func(w *sim.World) {
 func TestClockSkewReachesItsBoundsAndNoMore(t *testing.T) {
 	for _, cfg := range []Config{Standard(), storm} {
 		cfg = cfg.WithClockSkew(0, time.Second)
+		serversOnly := cfg
+		serversOnly.Faults.ClockSkew = false
 		if o := Try(cfg, 3, twoClocks(2*time.Second-1)); !o.Failed() {
 			t.Errorf("the clocks of seed 3 are not at opposite bounds: %#v", o.Plan)
 		}
@@ -347,31 +349,9 @@ func TestClockSkewReachesItsBoundsAndNoMore(t *testing.T) {
 			if err != nil || o.Failed() || again.Hash() != o.Hash() || again.Result.OutsideModel != nil {
 				t.Fatalf("%v; its plan gives %v, error %v, and outside the model: %v", o, again, err, again.Result.OutsideModel)
 			}
-			if o := Try(cfg.WithClockFaults(0, time.Second), seed, twoClocks(0)); o.Failed() {
-				t.Fatalf("WithClockFaults has reached a client: %#v", o.Plan)
+			if o := Try(serversOnly, seed, twoClocks(0)); o.Failed() {
+				t.Fatalf("an offset has reached a client without Faults.ClockSkew: %#v", o.Plan)
 			}
-		}
-	}
-}
-
-func TestClockFaultsNameExactClients(t *testing.T) {
-	servers := Standard().WithClockFaults(100, time.Second)
-	for _, c := range []struct {
-		cfg   Config
-		build func(*sim.World)
-		want  string
-	}{
-		{servers, twoClocks(0), "c1 reads its clock"},
-		{servers, bullies, "c1 sets a timer"},
-		{servers, func(w *sim.World) { w.AddClient(sim.Go(func(*sim.Proc) {})) }, ""},
-		{servers.WithClockSkew(100, time.Second), twoClocks(0), ""},
-		{Standard(), twoClocks(0), ""},
-	} {
-		lines := newSearch(t, c.cfg, c.build).gaps(t, true)
-		_, got, _ := strings.Cut(lines, "skew of the clients' clocks, although ")
-		got, _, _ = strings.Cut(got, "; WithClockFaults")
-		if got != c.want || got != "" && !strings.Contains(lines, "use WithClockSkew") {
-			t.Errorf("got %q, want a line about %q", lines, c.want)
 		}
 	}
 }

@@ -35,7 +35,7 @@ func (c resolved) scheduled(control timescale.Control, rules semantics.Rules) sc
 // table describes a test of handlers to their table, which only Standard follows. The options are those that the model allows.
 func (c resolved) table(allowed rounds.Options, build func(w *sim.World)) schedule.Handlers {
 	m := c.Faults
-	if !c.VarySeeds || !m.Patterns || m.OnlyPatterns {
+	if !c.varySeeds || !m.Patterns || m.OnlyPatterns {
 		return schedule.Handlers{}
 	}
 	control := c.measure(build).control

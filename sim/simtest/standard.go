@@ -55,7 +55,7 @@ func Standard() Config {
 		Seeds: standardSeeds,
 		Adapt: true,
 
-		VarySeeds:   true,
+		varySeeds:   true,
 		ExtraChecks: true,
 		StopEarly:   true,
 
@@ -116,7 +116,7 @@ func (c Config) roundMode() faults.RoundMode {
 	if c.noFilters && c.Faults.RoundMode != faults.RoundsOff {
 		return faults.RoundsWithoutOmission
 	}
-	if c.VarySeeds && c.Faults.RoundMode == faults.RoundsByDefault {
+	if c.varySeeds && c.Faults.RoundMode == faults.RoundsByDefault {
 		return faults.RoundsOn
 	}
 	return c.Faults.RoundMode
@@ -143,7 +143,7 @@ func (c Config) WithDroppedConnections() Config {
 // code, and the outcome of its open operations stays unknown.
 func (c Config) WithClientCrashes() Config {
 	if !slices.Contains(c.Faults.ClientKinds, "crash") {
-		c.KeepClientPauses = len(c.Faults.ClientKinds) == 0
+		c.keepClientPauses = len(c.Faults.ClientKinds) == 0
 		c.Faults.ClientKinds = append(slices.Clip(c.Faults.ClientKinds), "crash")
 	}
 	return c
@@ -153,8 +153,8 @@ func (c Config) WithClientCrashes() Config {
 // replaces Faults.Kinds would have to remove them. A test that sets Faults.ClientKinds gets only those.
 func (c Config) model() faults.Model {
 	m := c.Faults
-	byDefault := len(m.ClientKinds) == 0 || c.KeepClientPauses && slices.Equal(m.ClientKinds, []faults.Kind{"crash"})
-	if !c.VarySeeds || !byDefault || !m.Patterns || !m.Allows("pause") {
+	byDefault := len(m.ClientKinds) == 0 || c.keepClientPauses && slices.Equal(m.ClientKinds, []faults.Kind{"crash"})
+	if !c.varySeeds || !byDefault || !m.Patterns || !m.Allows("pause") {
 		return m
 	}
 	for _, k := range []faults.Kind{"pause", "freeze"} {
@@ -170,7 +170,7 @@ func (c Config) fileSystems(otherwise []string) []string {
 	switch {
 	case c.FileSystem != "":
 		return []string{c.FileSystem}
-	case c.VarySeeds:
+	case c.varySeeds:
 		return []string{guests.Ext4.String(), guests.XFS.String()}
 	}
 	return otherwise
@@ -183,16 +183,16 @@ func (c Config) Protect(servers ...sim.NodeID) Config {
 	return c
 }
 
-// WithClockFaults is like [Config.WithClockSkew], but skews only the clocks of servers. The clocks of clients stay
-// exact, and the summary says so if a client uses its clock.
+// WithClockSkew returns the Config with skewed clocks on all servers and clients. Each clock runs fast or slow by up to
+// driftPPM parts per million. In addition, each wall clock jumps ahead or behind by up to offset, and later jumps back.
+// A zero argument turns that fault off.
 //
-// Deprecated: Use [Config.WithClockSkew], which covers the clients too. After that change, the same seed gives a
-// different run.
-func (c Config) WithClockFaults(driftPPM int64, offset time.Duration) Config {
+// The limits apply to each clock, so two clocks can differ by twice as much. The first four seeds, and a third of the
+// others, use this largest difference.
+func (c Config) WithClockSkew(driftPPM int64, offset time.Duration) Config {
 	c = c.Without("clock_drift", "clock_offset")
 	c.Faults.DriftPPM, c.Faults.Offset = driftPPM, offset
-	c.Faults.ClockSkew = false
-	c.exactClients = true
+	c.Faults.ClockSkew = true
 	if driftPPM != 0 {
 		c.Faults.Kinds = append(c.Faults.Kinds, "clock_drift")
 	}

@@ -186,7 +186,7 @@ func kindsIn(cfg simtest.Config) (kinds []string) {
 
 func TestStandardCanBeAdjusted(t *testing.T) {
 	standard := kindsIn(simtest.Standard())
-	adjusted := kindsIn(simtest.Standard().Without("duplicate", "partition").Protect(sim.Server(1)).WithClockFaults(1000, time.Second))
+	adjusted := kindsIn(simtest.Standard().Without("duplicate", "partition").Protect(sim.Server(1)).WithClockSkew(1000, time.Second))
 	for kind, want := range map[string][2]bool{"duplicate": {true, false}, "partition": {true, false}, "stop n1": {true, false}, "stop n2": {true, true},
 		"clock_drift": {false, true}, "clock_offset": {false, true}} {
 		if got := [2]bool{slices.Contains(standard, kind), slices.Contains(adjusted, kind)}; got != want {
@@ -201,7 +201,7 @@ func TestStandardRejectsWrongAdjustments(t *testing.T) {
 	for want, cfg := range map[string]simtest.Config{
 		"Protected lists n7, but the test has 2 servers": simtest.Standard().Protect(sim.Server(7)),
 		"add it to Config.Live.Exempt":                   live,
-		"clock_drift needs DriftPPM":                     simtest.Standard().WithClockFaults(-1, 0),
+		"clock_drift needs DriftPPM":                     simtest.Standard().WithClockSkew(-1, 0),
 	} {
 		if _, err := simtest.Replay(cfg, faults.Plan{Version: faults.Version}, standbys(time.Second)); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("got %v, want %q", err, want)

@@ -9,9 +9,6 @@ const Scenario = "compose"
 // An Opener returns the scenario of a project in the working directory.
 type Opener func(params scenarios.Values) (*scenarios.Scenario, error)
 
-// Default serves a program that calls cli.Extend, which sets it, and gives package work no Opener. Release 0.5.0 allowed that.
-var Default Opener
-
 // TestPrefix begins the name of the scenario of a go test: go-test/PACKAGE.TEST.
 const TestPrefix = "go-test/"
 

@@ -18,12 +18,7 @@ import (
 
 // Extend is Main for a program of another name that changes simctl's commands first, as simfleet does.
 func Extend(program string, change func(root *cobra.Command, k Kit), all ...*scenarios.Scenario) int {
-	return start(program, func(root *cobra.Command, k Kit) {
-		projects.Default = k.Projects()
-		if change != nil {
-			change(root, k)
-		}
-	}, all)
+	return start(program, change, all)
 }
 
 // Kit is what the commands of such a program share with those of simctl.

@@ -39,10 +39,3 @@ done >>$SIM_HISTORY`)
 	h.start("simfleet results %s --nats %s", p.id(), url).exits(1, "violates exit")
 	h.start("simfleet results %s --shrink --nats %s", p.id(), url).exits(2, "^$").says("--shrink has to run the Compose project")
 }
-
-func TestAnExtendedProgramOpensComposeProjects(t *testing.T) {
-	h := newHarness(t)
-	h.start("own open").exits(2, "^$").says("start simfleet in a copy of the project")
-	h.write("compose.yaml", "services:\n  store: {command: sleep 1000}\n  client: {command: sleep 1, x-sim: {role: client}}\n")
-	h.start("own open").exits(0, "opened compose")
-}

@@ -14,11 +14,9 @@ import (
 	"time"
 
 	"github.com/nats-io/nats-server/v2/server"
-	"github.com/spf13/cobra"
 
 	"distsim/cmd/simctl/cli"
 	"distsim/cmd/simfleet/fleet"
-	"distsim/cmd/simfleet/internal/work"
 	"distsim/internal/dev/testlevel"
 	"distsim/scenarios"
 	"distsim/sim"
@@ -33,8 +31,6 @@ func TestMain(m *testing.M) {
 		os.Exit(fleet.Main(all...))
 	case "simctl":
 		os.Exit(cli.Main(all...))
-	case "own":
-		os.Exit(cli.Extend("own", addOpen))
 	case "nats-server":
 		natsServer(os.Args[1])
 	default:
@@ -105,15 +101,4 @@ func waitAtGate(seed int) {
 		fmt.Fprintln(conn, os.Getpid())
 		_, _ = io.Copy(io.Discard, conn)
 	}
-}
-
-// addOpen adds a command that opens the record of a Compose hunt, as a program's own worker does.
-func addOpen(root *cobra.Command, _ cli.Kit) {
-	root.AddCommand(&cobra.Command{Use: "open", RunE: func(*cobra.Command, []string) error {
-		hunt, err := (&work.Hunt{Scenario: "compose"}).Open(nil)
-		if err == nil {
-			fmt.Println("opened", hunt.Scenario.Name)
-		}
-		return err
-	}})
 }

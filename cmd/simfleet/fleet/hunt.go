@@ -73,7 +73,7 @@ Use the build and the --nats or --store that it started with;
 			return nil, fmt.Errorf("hunt %s was started by build %s, but this is %s, whose runs may differ; resume it with the program and sources that started it, or see its results with: %s",
 				record.ID, escape.Short(record.Build), f.build, f.again("results", record.ID))
 		}
-		h, err := record.OpenWith(f.scenarios, f.Projects())
+		h, err := record.Open(f.scenarios, f.Projects())
 		if err == nil {
 			f.watch(h, record, lanes, lease)
 		}
@@ -108,7 +108,7 @@ that still have the same trace, and --shrink for plans that still fail.`
 		if record.Build != f.build {
 			return f.stored(cmd, w, fmt.Sprintf("was run by build %s; this is %s", record.Build, f.build))
 		}
-		h, err := record.OpenWith(f.scenarios, f.Projects())
+		h, err := record.Open(f.scenarios, f.Projects())
 		if errors.Is(err, work.ErrOtherGuests) {
 			return f.stored(cmd, w, "was run with other guests")
 		}

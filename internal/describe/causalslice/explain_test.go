@@ -1,7 +1,6 @@
 package causalslice_test
 
 import (
-	"bytes"
 	"fmt"
 	"reflect"
 	"strings"
@@ -222,11 +221,7 @@ func TestSliceOfNothing(t *testing.T) {
 func TestTextOfASlice(t *testing.T) {
 	w := brain{seed: 1, clients: 3}.run(t)
 	r := causalslice.Slice(w.Trace(), causalslice.OfViolation(w.Violations()[0]))
-	var b bytes.Buffer
-	if err := r.WriteText(&b, w.Trace()); err != nil {
-		t.Fatal(err)
-	}
-	golden.Compare(t, "explain/two-primaries.txt", b.Bytes())
+	golden.Compare(t, "explain/two-primaries.txt", []byte(lines(w, r)))
 }
 
 func BenchmarkSlice(b *testing.B) {

@@ -61,13 +61,6 @@ func registerRun(trouble func(w *sim.World)) *sim.World {
 
 func ms(n int) sim.Time { return sim.Time(n) * sim.Time(time.Millisecond) }
 
-// lines are the records of a slice in words, without numbers.
-func lines(w *sim.World, r causalslice.Result) string {
-	var b strings.Builder
-	r.WriteText(&b, w.Trace())
-	return b.String()
-}
-
 func TestRulesOfASlice(t *testing.T) {
 	value := causalslice.Start{Places: []sim.Place{{Node: sim.Server(1), Field: "value"}}}
 	op := func(n int) causalslice.Start { return causalslice.Start{Ops: []history.ID{{Client: 1, N: n}}} }

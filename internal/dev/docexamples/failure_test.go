@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -17,12 +16,10 @@ import (
 	"distsim/internal/describe/story"
 	"distsim/internal/describe/transcript"
 	"distsim/internal/explain/causes"
-	"distsim/internal/plan/planfile"
 	"distsim/internal/report/certify"
 	"distsim/internal/report/page"
 	"distsim/internal/report/triage"
 	"distsim/internal/run"
-	"distsim/internal/shrink"
 	"distsim/internal/shrink/reduce"
 	"distsim/sim"
 	"distsim/sim/simtest"
@@ -73,27 +70,6 @@ func wantOutput(t *testing.T, want string, show func()) {
 	if err != nil || !strings.Contains(string(got), want) {
 		t.Errorf("got %q, %v; want %q in it", got, err, want)
 	}
-}
-
-func Example_shrink() {
-	subject, failed := failure()
-	data, err := planfile.Encode(failed.Plan)
-	must(err)
-	plan, err := planfile.Decode("found.yaml", data)
-	must(err)
-	violates := func(r *run.Result, property string) bool {
-		return slices.ContainsFunc(r.Findings, func(f run.Finding) bool { return f.Property == property })
-	}
-	run := func(p faults.Plan) *run.Result {
-		r, err := subject.Run(p, run.Options{})
-		must(err)
-		return r
-	}
-	result, err := shrink.Shrink(plan, func(p faults.Plan) bool {
-		return violates(run(p), "linearizable")
-	}, shrink.Options{})
-	fmt.Println(len(result.Plan.Faults), err)
-	// Output: 1 <nil>
 }
 
 func Example_reduce() {

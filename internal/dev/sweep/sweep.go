@@ -17,29 +17,11 @@ const parts = 10
 // On reports whether sweeps run.
 func On() bool { return os.Getenv("DISTSIM_SWEEP") != "" }
 
-// Sampled reports whether sweeps run in part. A bound on how often something happens must then
-// hold for every sample.
-//
-// Deprecated: an assertion that a sample turns off is never checked in CI. Make it on fixed seeds.
-func Sampled() bool { return On() && os.Getenv("DISTSIM_SAMPLE") != "" }
-
 // Only skips a test that is nothing but a sweep when they do not run.
 func Only(t testing.TB) {
 	t.Helper()
 	if !On() {
 		t.Skip("takes long: set DISTSIM_SWEEP=1, as .ci/run does")
-	}
-}
-
-// Turn skips a sweep that cannot be divided, unless all of it is wanted or the sample is the
-// k-th, from 0 on: so one commit in ten has it.
-//
-// Deprecated: a change can break such a test and still pass CI. Use [Only].
-func Turn(t testing.TB, k int) {
-	t.Helper()
-	Only(t)
-	if n, sampled := sample(t); sampled && n%parts != uint64(k%parts) {
-		t.Skipf("not in this sample: DISTSIM_SAMPLE=%d has it", k%parts)
 	}
 }
 
@@ -72,21 +54,6 @@ func seeds(t testing.TB, whole, parts int) (from, to int) {
 	from, to = part(whole, parts, n, sampled)
 	t.Logf("seeds %d to %d of %d%s", from, to, whole, again(n, sampled))
 	return from, to
-}
-
-// Of are the cases that a test goes through: the first quick ones, or of a sweep all, or a
-// sample of them.
-//
-// Deprecated: a change can break a case and still pass CI. Run every case, with [Few] seeds.
-func Of[T any](t testing.TB, quick int, all []T) []T {
-	t.Helper()
-	if !On() {
-		return all[:min(quick, len(all))]
-	}
-	n, sampled := sample(t)
-	from, to := part(len(all), parts, n, sampled)
-	t.Logf("cases %d to %d of %d%s", from, to, len(all), again(n, sampled))
-	return all[from-1 : to]
 }
 
 // part is the n-th of the parts of 1 to whole, none of which is empty.

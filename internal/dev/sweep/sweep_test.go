@@ -1,9 +1,6 @@
 package sweep
 
-import (
-	"slices"
-	"testing"
-)
+import "testing"
 
 // The samples of a sweep cover it, each case once.
 func TestSamplesCoverTheSweep(t *testing.T) {
@@ -35,25 +32,11 @@ func TestFewInASample(t *testing.T) {
 	}
 }
 
-// What cannot be divided runs whole, and in one sample of ten.
-func TestTurns(t *testing.T) {
-	t.Setenv("DISTSIM_SWEEP", "1")
-	for sample, want := range map[string]bool{"": true, "3": true, "13": true, "0": false, "4": false} {
-		t.Setenv("DISTSIM_SAMPLE", sample)
-		ran := false
-		t.Run("sample "+sample, func(t *testing.T) { Turn(t, 3); ran = true })
-		if ran != want {
-			t.Errorf("DISTSIM_SAMPLE=%s: runs %t, want %t", sample, ran, want)
-		}
-	}
-}
-
 func TestHowMuchRuns(t *testing.T) {
 	quick := 4
 	if testing.Short() {
 		quick = 8
 	}
-	all := []int{1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20}
 	for _, x := range []struct {
 		sweep, sample string
 		from, to      int
@@ -72,9 +55,6 @@ func TestHowMuchRuns(t *testing.T) {
 		}
 		if from, to := Few(t, quick, 20, 2); from != x.from || to != x.to {
 			t.Errorf("%+v, few: seeds %d to %d", x, from, to)
-		}
-		if got := Of(t, 4, all); !slices.Equal(got, all[x.from-1:x.to]) {
-			t.Errorf("%+v: cases %v", x, got)
 		}
 	}
 }

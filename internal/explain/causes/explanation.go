@@ -35,11 +35,6 @@ type Explanation struct {
 	Size  Size   `json:"size"`
 	Steps []Step `json:"steps"` // the outline, in the order of time; the last is what must never happen
 
-	// Setup is always empty. Earlier versions had events in it that every passing rerun has too.
-	//
-	// Deprecated: Use Steps.
-	Setup []Step `json:"setup,omitempty"`
-
 	// MoreFaults counts the needed faults that the steps do not show. If none was tested, any may be needed.
 	MoreFaults int `json:"more_faults,omitempty"`
 

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"io"
-	"slices"
 	"strings"
 	"unicode/utf8"
 
@@ -49,16 +48,6 @@ func (x *Explanation) told() (*story.Story, *run.Finding) {
 	return s, &run.Finding{}
 }
 
-// WriteCauses writes every step if the account is whole, or else the outline without its headline. The unusual steps follow.
-func (x *Explanation) WriteCauses(w io.Writer, width int) error {
-	_, text, _ := strings.Cut(x.Outline(width), "\n")
-	if x.Account.Whole() {
-		text = x.Account.Text(width) + wrapped(x.Account.Notes, width)
-	}
-	_, err := io.WriteString(w, text+x.Unusual.Text(width))
-	return err
-}
-
 // Summary is the explanation for an HTML report: the steps of the outline, and the hints.
 func (x *Explanation) Summary() (steps []story.Step, remarks string) {
 	told, _ := x.told()
@@ -82,14 +71,3 @@ func wrapped(sentences []string, width int) string {
 
 // narrowestEvent is the least width to which an event is wrapped.
 const narrowestEvent = 20
-
-// SetupText is always "".
-//
-// Deprecated: an outline has no set-up.
-func (x *Explanation) SetupText() string { return "" }
-
-// HasCuts reports whether the explanation of a run with guests quotes only a part of some text.
-func (x *Explanation) HasCuts() bool {
-	isCut := func(s Step) bool { return strings.Contains(s.Text+s.Note, "…") }
-	return x.guests && (strings.Contains(x.Unusual.Text(0), "…") || slices.ContainsFunc(x.Steps, isCut))
-}

@@ -2,7 +2,7 @@
 // define a system that simctl does not have.
 //
 // simctl listens on a socket and starts go test with its address in the environment. The
-// test that was asked for calls Serve instead of running seeds, and answers requests until
+// test that was asked for calls ServeSubject instead of running seeds, and answers requests until
 // simctl hangs up. A request is a plan, a reply all that the run showed, the trace included:
 // whoever asked presents it as it does any other run.
 //

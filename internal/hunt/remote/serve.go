@@ -27,12 +27,7 @@ type (
 	Run    func(plan faults.Plan, opt run.Options) (*run.Result, error)
 )
 
-// Serve answers requests on so many connections at once, until the other side hangs up.
-func Serve(connections int, decode Decode, answer Run) error {
-	return ServeSubject(connections, decode, reduce.Subject{Run: answer})
-}
-
-// ServeSubject is Serve for a system that may have sizes, which the other side then shrinks too.
+// ServeSubject answers requests on so many connections at once, until the other side hangs up.
 func ServeSubject(connections int, decode Decode, s reduce.Subject) error {
 	conns := make([]net.Conn, connections)
 	for i := range conns {

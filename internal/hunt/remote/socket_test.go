@@ -12,6 +12,7 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/run"
+	"distsim/internal/shrink/reduce"
 )
 
 // The path of a socket has room for a hundred bytes, and TMPDIR may be longer.
@@ -41,7 +42,7 @@ func TestHangs(t *testing.T) {
 		t.Skip("run by another test")
 	}
 	decode := func([]byte) (faults.Plan, error) { return faults.Plan{}, nil }
-	_ = Serve(1, decode, func(faults.Plan, run.Options) (*run.Result, error) { select {} })
+	_ = ServeSubject(1, decode, reduce.Subject{Run: func(faults.Plan, run.Options) (*run.Result, error) { select {} }})
 }
 
 // A test does not outlive simctl, even if its run does not end.

@@ -270,18 +270,3 @@ func (f *Failure) Page(name string) page.Run {
 func CheckFix(s reduce.Subject, plan faults.Plan, property string, o certify.Options) (*certify.Certificate, error) {
 	return certify.Check(s, plan, property, o)
 }
-
-// FewestFaults delta-debugs the faults of one or more failing plans, within a fault model, and returns the result with
-// the fewest: the first plan, unchanged, if none has fewer.
-//
-// Deprecated: Use [Run], which removes faults itself.
-func FewestFaults(plans []faults.Plan, model *faults.Model, fails func(faults.Plan) bool) faults.Plan {
-	best := plans[0]
-	for _, start := range plans {
-		less, err := shrink.Shrink(start, fails, shrink.Options{Model: model})
-		if err == nil && len(less.Plan.Faults) < len(best.Faults) {
-			best = less.Plan
-		}
-	}
-	return best
-}

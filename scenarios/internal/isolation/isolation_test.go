@@ -11,8 +11,8 @@ import (
 	"distsim/internal/dev/sweep"
 	"distsim/internal/dev/testlevel"
 	"distsim/internal/hunt/engine"
+	"distsim/internal/report/triage"
 	"distsim/internal/run"
-	"distsim/internal/shrink/reduce"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 )
@@ -37,7 +37,7 @@ func TestSweepAnomalies(t *testing.T) {
 				if r.Anomaly != c.want {
 					t.Errorf("seed %d: got %s, want %s", seed, r.Detail, c.want)
 				}
-				small, err := s.Shrink(run.Result, r.Property, reduce.Options{})
+				small, err := triage.Run(s.Subject(), run.Result, triage.Options{Property: r.Property})
 				if err != nil {
 					t.Fatal(err)
 				}

@@ -11,7 +11,7 @@ import (
 	"distsim/internal/dev/testlevel"
 	"distsim/internal/explain/causes"
 	"distsim/internal/hunt/engine"
-	"distsim/internal/shrink/reduce"
+	"distsim/internal/report/triage"
 	"distsim/scenarios/internal/kit"
 )
 
@@ -41,11 +41,11 @@ func TestSweepSplitBrainIsExplainedByItsPartition(t *testing.T) {
 	for seed := 1; seed <= testlevel.Pick(t, 1, 2, 60); seed++ {
 		failing := scenariotest.MustRun(t, s, scenariotest.Seeded(uint64(seed)), engine.Options{})
 		for _, property := range []string{onePrimary, ackedKept, kit.Linearizable} {
-			small, err := s.Shrink(failing.Result, property, reduce.Options{})
+			small, err := triage.Run(s.Subject(), failing.Result, triage.Options{Property: property})
 			if err != nil {
 				t.Fatal(err)
 			}
-			why, err := causes.Explain(s.Subject(), scenariotest.MustRun(t, s, small.Plan, engine.Options{Records: true}).Result, property, causes.Options{})
+			why, err := causes.Explain(s.Subject(), scenariotest.MustRun(t, s, small.Search.Plan, engine.Options{Records: true}).Result, property, causes.Options{})
 			if err != nil {
 				t.Fatal(err)
 			}

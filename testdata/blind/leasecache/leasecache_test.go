@@ -19,7 +19,8 @@ import (
 func TestLeaseCache(t *testing.T) {
 	server := guest.Build(t, ".")
 	server.Env = bug.Env()
-	cfg := simtest.Standard().WithClockFaults(10_000, 500*time.Millisecond)
+	cfg := simtest.Standard().WithClockSkew(10_000, 500*time.Millisecond)
+	cfg.Faults.ClockSkew = false // only the servers
 	cfg.Judge = simtest.Linearizable(spec.KV())
 	simtest.Run(t, cfg, func(t *testing.T, w *sim.World) {
 		w.AddServer(server.Node())

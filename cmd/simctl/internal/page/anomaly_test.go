@@ -12,7 +12,6 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"distsim/checker"
-	"distsim/cmd/simctl/internal/page"
 	"distsim/internal/dev/browsertest"
 	"distsim/internal/dev/testlevel"
 	report "distsim/internal/report/page"
@@ -137,7 +136,7 @@ func abortedReadIsShown(t *testing.T, ctx context.Context) {
 }
 
 func clickSelectsTheStep(t *testing.T, ctx context.Context) {
-	open(t, ctx, page.Run{Title: "mvcc-write-skew, seed 1", Result: recorded(t, "mvcc-write-skew")})
+	open(t, ctx, report.Run{Title: "mvcc-write-skew, seed 1", Result: recorded(t, "mvcc-write-skew")})
 	browsertest.Eventually(t, ctx, `document.querySelectorAll('.arrows polygon').length === 2`)
 	name := browsertest.Ask[string](t, ctx, `document.querySelector('button.txn b').textContent`)
 	browsertest.Do(t, ctx, chromedp.Click(chromedp.CSS("button.txn")))

@@ -9,9 +9,9 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"distsim/cmd/simctl/internal/page"
 	"distsim/faults"
 	"distsim/internal/dev/browser"
+	"distsim/internal/report/page"
 )
 
 // timeFrames has the milliseconds of script for 200 moves of the cursor, each in a frame of its own.

@@ -11,8 +11,8 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
-	"distsim/cmd/simctl/internal/page"
 	"distsim/internal/dev/browsertest"
+	"distsim/internal/report/page"
 )
 
 func TestMain(m *testing.M) { browsertest.Main(m) }

@@ -9,8 +9,8 @@ import (
 	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/chromedp"
 
-	"distsim/cmd/simctl/internal/page"
 	"distsim/internal/dev/browsertest"
+	"distsim/internal/report/page"
 )
 
 // touch puts fingers on the screen, at these x and one y, or moves them; without any they leave.

@@ -8,9 +8,9 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"distsim/cmd/simctl/internal/lesson"
-	"distsim/cmd/simctl/internal/page"
 	"distsim/cmd/simctl/internal/whatif"
 	"distsim/internal/describe/story"
+	"distsim/internal/report/page"
 	"distsim/scenarios"
 )
 

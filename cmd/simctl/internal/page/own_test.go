@@ -4,8 +4,8 @@ import (
 	"testing"
 	"time"
 
-	"distsim/cmd/simctl/internal/page"
 	"distsim/faults"
+	"distsim/internal/report/page"
 	"distsim/internal/run"
 	"distsim/sim"
 )

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/cmd/simctl/internal/page"
 	"distsim/internal/dev/browsertest"
+	"distsim/internal/report/page"
 )
 
 // openWindow opens a scenario's report at a window of time, and returns the labels of its tracks.

@@ -12,10 +12,10 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
-	"distsim/cmd/simctl/internal/page"
 	"distsim/faults"
 	"distsim/internal/dev/browsertest"
 	"distsim/internal/dev/motiontest"
+	"distsim/internal/report/page"
 	"distsim/sim"
 )
 

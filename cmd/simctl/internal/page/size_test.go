@@ -4,9 +4,9 @@ import (
 	"bytes"
 	"testing"
 
-	"distsim/cmd/simctl/internal/page"
 	"distsim/faults"
 	"distsim/internal/dev/testlevel"
+	"distsim/internal/report/page"
 	"distsim/internal/run"
 	"distsim/scenarios"
 )

@@ -14,9 +14,9 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
-	"distsim/cmd/simctl/internal/page"
 	"distsim/faults"
 	"distsim/internal/dev/browsertest"
+	"distsim/internal/report/page"
 )
 
 // unreadable lists the texts of the presentation that are smaller than 20 px, or not wholly on the screen.

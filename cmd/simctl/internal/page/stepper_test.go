@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/cmd/simctl/internal/page"
 	"distsim/cmd/simctl/internal/step"
+	"distsim/internal/report/page"
 	"distsim/internal/run"
 	"distsim/sim"
 )

@@ -10,11 +10,11 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
-	"distsim/cmd/simctl/internal/page"
 	"distsim/faults"
 	"distsim/internal/dev/browsertest"
 	"distsim/internal/explain/account"
 	"distsim/internal/plan/planfile"
+	"distsim/internal/report/page"
 	"distsim/internal/report/triage"
 	"distsim/internal/run"
 	"distsim/scenarios"

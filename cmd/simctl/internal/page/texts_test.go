@@ -10,9 +10,9 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"distsim/checker"
-	"distsim/cmd/simctl/internal/page"
 	"distsim/faults"
 	"distsim/internal/dev/browsertest"
+	"distsim/internal/report/page"
 	"distsim/internal/run"
 	"distsim/sim"
 )

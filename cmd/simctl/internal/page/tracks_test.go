@@ -7,9 +7,9 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"distsim/cmd/simctl/internal/page"
 	"distsim/internal/dev/browsertest"
 	"distsim/internal/dev/testlevel"
+	"distsim/internal/report/page"
 )
 
 //go:embed testdata/tracks.js

@@ -10,10 +10,10 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"distsim/cmd/simctl/internal/page"
 	"distsim/faults"
 	"distsim/internal/dev/browsertest"
 	"distsim/internal/guests"
+	"distsim/internal/report/page"
 	"distsim/internal/run"
 	"distsim/sim"
 )

@@ -12,6 +12,7 @@ import (
 	"distsim/internal/hunt/remote"
 	"distsim/internal/plan/planfile"
 	"distsim/internal/run"
+	"distsim/internal/shrink/reduce"
 	"distsim/scenarios"
 )
 
@@ -41,7 +42,7 @@ func TestHistoriesOfAnotherProcessAreExportedAlike(t *testing.T) {
 		}
 	}
 	if this, _ := remote.Serves(t.Name()); this {
-		must(remote.Serve(1, func(data []byte) (faults.Plan, error) { return planfile.Decode("plan", data) }, here))
+		must(remote.ServeSubject(1, func(data []byte) (faults.Plan, error) { return planfile.Decode("plan", data) }, reduce.Subject{Run: here}))
 		return
 	}
 	host, err := remote.Start(t.Context(), "", ".", t.Name())

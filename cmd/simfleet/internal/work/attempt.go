@@ -57,7 +57,7 @@ func (w *Worker) run(ctx context.Context, it *item, r result) error {
 		it.Hunt.baseline, _ = w.Broker.Object(ctx, it.Hunt.Baseline) // without it, this worker makes the same one
 	}
 	start := time.Now()
-	hunt, err := it.Hunt.OpenWith(w.Scenarios, w.Projects)
+	hunt, err := it.Hunt.Open(w.Scenarios, w.Projects)
 	if err == nil {
 		batch, err = hunt.Batch(ctx, it.From, it.To)
 	}

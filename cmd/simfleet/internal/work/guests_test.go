@@ -44,7 +44,7 @@ func TestHuntNeedsTheSameGuests(t *testing.T) {
 	defer func() { guests.Linked = false }()
 	record := NewHunt(&engine.Hunt{Scenario: withGuest("a"), From: 1, To: 10}, "b")
 	for digest, want := range map[string]error{"a": nil, "b": ErrOtherGuests} {
-		if _, err := record.Open([]*scenarios.Scenario{withGuest(digest)}); !errors.Is(err, want) {
+		if _, err := record.Open([]*scenarios.Scenario{withGuest(digest)}, nil); !errors.Is(err, want) {
 			t.Errorf("with the guest %s: got %v, want %v", digest, err, want)
 		}
 	}

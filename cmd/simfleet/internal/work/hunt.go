@@ -88,11 +88,8 @@ func NewHunt(h *engine.Hunt, build string) *Hunt {
 // ErrOtherGuests is what Open returns where a hunt's guests compile to other executables, or not at all.
 var ErrOtherGuests = errors.New("this process cannot build the guests that the hunt began with")
 
-// Open is the hunt that the record describes.
-func (h *Hunt) Open(all []*scenarios.Scenario) (*engine.Hunt, error) { return h.OpenWith(all, nil) }
-
-// OpenWith is Open for a hunt that may be of a Compose project. It is not part of the API.
-func (h *Hunt) OpenWith(all []*scenarios.Scenario, open projects.Opener) (*engine.Hunt, error) {
+// Open is the hunt that the record describes. Only a hunt of a Compose project needs an Opener.
+func (h *Hunt) Open(all []*scenarios.Scenario, open projects.Opener) (*engine.Hunt, error) {
 	found, err := h.scenario(all, open)
 	if err != nil {
 		return nil, err
@@ -120,9 +117,6 @@ func (h *Hunt) OpenWith(all []*scenarios.Scenario, open projects.Opener) (*engin
 func (h *Hunt) scenario(all []*scenarios.Scenario, open projects.Opener) (*scenarios.Scenario, error) {
 	if found, ok := scenarios.Find(all, h.Scenario); ok {
 		return found, nil
-	}
-	if open == nil {
-		open = projects.Default
 	}
 	if h.Scenario != projects.Scenario || open == nil {
 		return nil, fmt.Errorf("this program has no scenario %q", h.Scenario)

@@ -124,10 +124,10 @@ var guarantees = []guarantee{
 		func(c *config) { *c = c.WithClockSkew(10_000, 0) },
 		func(c *config) { c.Faults.DriftPPM = 50_000 }, driftsAtMost(10_000)},
 	{"Faults.Offset", "",
-		func(c *config) { *c = c.WithClockFaults(0, 10*ms) },
+		func(c *config) { *c = c.WithClockSkew(0, 10*ms); c.Faults.ClockSkew = false },
 		func(c *config) { c.Faults.Offset = 50 * ms }, offAtMost(10 * ms)},
 	{"Faults.ClockSkew", "",
-		func(c *config) { *c = c.WithClockFaults(10_000, 10*ms) },
+		func(c *config) { *c = c.WithClockSkew(10_000, 10*ms); c.Faults.ClockSkew = false },
 		func(c *config) { *c = c.WithClockSkew(10_000, 10*ms) }, exactClients},
 	{"Faults.Step", "clock_step loss partition", // a few steps may come between two ticks
 		func(c *config) { c.Faults.Step = ms },

@@ -110,7 +110,8 @@ func TestTheFirstSeedsFindBugsOfElections(t *testing.T) {
 
 func TestScriptsStayInsideANarrowModel(t *testing.T) {
 	needGuests(t)
-	cfg := ofElectors().WithClockFaults(50_000, time.Second).Protect(sim.Server(1), sim.Client(1))
+	cfg := ofElectors().WithClockSkew(50_000, time.Second).Protect(sim.Server(1), sim.Client(1))
+	cfg.Faults.ClockSkew = false // only the servers
 	cfg.Faults.MaxDown, cfg.Faults.Most, cfg.Faults.MinDowntime = 1, 2*time.Second, 50*time.Millisecond
 	for _, theme := range []schedule.Theme{schedule.RivalCandidates, schedule.ShortTerms, schedule.SlowHolder} {
 		passesAndReplays(t, cfg, firstSeedOf(schedule.Test{Kind: schedule.Consensus, Skewed: true}, theme), electors("none", allElectors...))

@@ -1,22 +1,23 @@
-package causalslice
+package causalslice_test
 
 import (
 	"fmt"
-	"io"
 	"strings"
 
+	"distsim/internal/describe/causalslice"
 	"distsim/internal/text/phrase"
 	"distsim/sim"
 )
 
-// WriteText tells a slice in words, one line for each record in the order of
+// lines tells a slice in words, one line for each record in the order of
 // the trace: its number, when, what happened, and how it explains another one.
 // A message that never arrived is marked with ✗.
-func (r Result) WriteText(w io.Writer, t *sim.Trace) error {
+func lines(w *sim.World, r causalslice.Result) string {
+	t := w.Trace()
 	var b strings.Builder
 	fmt.Fprintf(&b, "%d of %d records (%d.%d %%), %d of them messages that did not arrive\n",
 		len(r.Records), r.Of, r.Fraction()/10, r.Fraction()%10, len(r.Absences))
-	absent := map[uint64]Absence{}
+	absent := map[uint64]causalslice.Absence{}
 	for _, a := range r.Absences {
 		absent[a.Seq] = a
 	}
@@ -32,14 +33,13 @@ func (r Result) WriteText(w io.Writer, t *sim.Trace) error {
 		}
 		fmt.Fprintf(&b, "%6s %8s %s %s: %s\n", number(item.Seq), phrase.Seconds(record.At), mark, what(t, record), reason(item, a.More))
 	}
-	_, err := io.WriteString(w, b.String())
-	return err
+	return b.String()
 }
 
 func number(seq uint64) string { return fmt.Sprintf("#%d", seq) }
 
 // reason is how an item explains another.
-func reason(i Item, more int) string {
+func reason(i causalslice.Item, more int) string {
 	s := i.Why
 	if i.For != 0 {
 		s += " " + number(i.For)
