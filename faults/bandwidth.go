@@ -28,7 +28,7 @@ func (Bandwidth) Kind() Kind       { return "bandwidth" }
 func (f Bandwidth) String() string { return spell(f) }
 func (f Bandwidth) tells() string  { return f.links() + " have little bandwidth" }
 
-func (f Bandwidth) visit(v Fields) Fault {
+func (f Bandwidth) visit(v fieldVisitor) Fault {
 	v.Int("bytes_per_second", &f.BytesPerSecond)
 	v.Int("queue", &f.Queue)
 	f.Scope.fields(v)

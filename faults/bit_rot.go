@@ -20,7 +20,7 @@ func (BitRot) Kind() Kind       { return "bit_rot" }
 func (f BitRot) String() string { return spell(f) }
 func (f BitRot) tells() string  { return "bits flip on " + f.disks() }
 
-func (f BitRot) visit(v Fields) Fault {
+func (f BitRot) visit(v fieldVisitor) Fault {
 	v.Int("bits", &f.Bits)
 	f.Storage.fields(v)
 	return f
@@ -48,8 +48,8 @@ func (f BitRot) blocked(s *arena) error {
 // files lists what can rot on a machine.
 func (f BitRot) files(s *arena, id sim.NodeID) []string {
 	var out []string
-	for _, name := range s.World.DurableFiles(id) {
-		if (f.File == "" || s.World.Means(f.File, name)) && len(s.World.Durable(id, name)) > 0 {
+	for _, name := range s.world.DurableFiles(id) {
+		if (f.File == "" || s.world.Means(f.File, name)) && len(s.world.Durable(id, name)) > 0 {
 			out = append(out, name)
 		}
 	}
@@ -67,10 +67,10 @@ func (f BitRot) apply(s *arena) func() {
 				break
 			}
 			file := files[s.pick(len(files))]
-			durable := s.World.Durable(id, file)
+			durable := s.world.Durable(id, file)
 			bit := s.pick(8 * len(durable))
 			told.add(flip{id, file, bit, durable[bit/8]})
-			s.World.FlipBit(id, file, bit)
+			s.world.FlipBit(id, file, bit)
 		}
 	}
 	s.did = told.String

@@ -22,7 +22,7 @@ func (f Bridge) tells() string {
 	return "only " + people(f.Target.Known()) + verb(f.Target, " reaches", " reach") + " both halves of the servers"
 }
 
-func (f Bridge) visit(v Fields) Fault {
+func (f Bridge) visit(v fieldVisitor) Fault {
 	v.Target(&f.Target)
 	return f
 }
@@ -30,16 +30,16 @@ func (f Bridge) visit(v Fields) Fault {
 func (f Bridge) validate() error { return f.Target.required() }
 
 func (f Bridge) blocked(s *arena) error {
-	if rest := others(s.World, f.Target.Known(), false); len(rest) < 2 {
+	if rest := others(s.world, f.Target.Known(), false); len(rest) < 2 {
 		return reason{text: fmt.Sprintf("%d other servers cannot form two halves", len(rest))}
 	}
 	return nil
 }
 
 func (f Bridge) apply(s *arena) func() {
-	rest := others(s.World, f.Target.Known(), false)
+	rest := others(s.world, f.Target.Known(), false)
 	half := len(rest) / 2
-	return s.World.Disturb(sim.LinkRule{Groups: [][]sim.NodeID{rest[:half], rest[half:]}, Cut: true, Hit: s.hit()})
+	return s.world.Disturb(sim.LinkRule{Groups: [][]sim.NodeID{rest[:half], rest[half:]}, Cut: true, Hit: s.hit()})
 }
 
 func (Bridge) servers() int       { return 3 }

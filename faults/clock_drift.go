@@ -23,7 +23,7 @@ func (f ClockDrift) tells() string {
 	return clocks("the", f.Target, "runs", "run") + either(f.PPM < 0, " slow", " fast")
 }
 
-func (f ClockDrift) visit(v Fields) Fault {
+func (f ClockDrift) visit(v fieldVisitor) Fault {
 	v.Target(&f.Target)
 	v.Int("ppm", &f.PPM)
 	return f

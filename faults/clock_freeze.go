@@ -15,12 +15,12 @@ func (ClockFreeze) Kind() Kind       { return "clock_freeze" }
 func (f ClockFreeze) String() string { return spell(f) }
 func (f ClockFreeze) tells() string  { return clocks("the", f.Target, "stops", "stop") }
 
-func (f ClockFreeze) visit(v Fields) Fault {
+func (f ClockFreeze) visit(v fieldVisitor) Fault {
 	v.Target(&f.Target)
 	return f
 }
 
-func (f ClockFreeze) validate() error          { return f.Target.required() }
+func (f ClockFreeze) validate() error       { return f.Target.required() }
 func (ClockFreeze) blocked(*arena) error    { return nil }
 func (f ClockFreeze) apply(s *arena) func() { return s.onEachClock(f.Target.Known(), s.freeze) }
 func (ClockFreeze) within(Model) error      { return nil }

@@ -22,7 +22,7 @@ func (f ClockOffset) tells() string {
 	return clocks("the wall", f.Target, "is", "are") + " offset by " + f.By.String()
 }
 
-func (f ClockOffset) visit(v Fields) Fault {
+func (f ClockOffset) visit(v fieldVisitor) Fault {
 	v.Target(&f.Target)
 	v.Duration("by", &f.By)
 	return f
@@ -47,8 +47,8 @@ func (ClockOffset) blocked(*arena) error { return nil }
 
 func (f ClockOffset) apply(s *arena) func() {
 	return s.onEachObserved(f.Target.Known(), wallReads, func(id sim.NodeID) func() {
-		s.World.StepWall(id, f.By)
-		return func() { s.World.StepWall(id, -f.By) }
+		s.world.StepWall(id, f.By)
+		return func() { s.world.StepWall(id, -f.By) }
 	})
 }
 

@@ -20,12 +20,12 @@ import (
 type ClockSlew struct {
 	Target Target
 	By     time.Duration
-	PPM    int64 // 0: SlewPPM
+	PPM    int64 // 0: 500
 }
 
-// SlewPPM is how fast a slew is that does not say: 500 ppm, as adjtime(3) and ntpd
+// defaultSlewPPM is how fast a slew is that does not say: 500 ppm, as adjtime(3) and ntpd
 // have it. At that rate a second takes 2000.
-const SlewPPM = 500
+const defaultSlewPPM = 500
 
 // maxSlew lets a slew at most halve the rate: one by itself never stops a clock.
 const maxSlew = million / 2
@@ -36,7 +36,7 @@ func (f ClockSlew) tells() string {
 	return clocks("the", f.Target, "is", "are") + " slewed by " + f.By.String()
 }
 
-func (f ClockSlew) visit(v Fields) Fault {
+func (f ClockSlew) visit(v fieldVisitor) Fault {
 	v.Target(&f.Target)
 	v.Duration("by", &f.By)
 	v.Int("ppm", &f.PPM)
@@ -52,12 +52,12 @@ func (f ClockSlew) validate() error {
 
 // otherwise is what ppm is where it is left out.
 func (ClockSlew) otherwise(field string) string {
-	return map[string]string{"ppm": strconv.Itoa(SlewPPM)}[field]
+	return map[string]string{"ppm": strconv.Itoa(defaultSlewPPM)}[field]
 }
 
 func (f ClockSlew) ppm() int64 {
 	if f.PPM == 0 {
-		return SlewPPM
+		return defaultSlewPPM
 	}
 	return f.PPM
 }

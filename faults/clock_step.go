@@ -16,7 +16,7 @@ func (f ClockStep) tells() string {
 	return clocks("the wall", f.Target, "jumps", "jump") + " by " + f.By.String()
 }
 
-func (f ClockStep) visit(v Fields) Fault {
+func (f ClockStep) visit(v fieldVisitor) Fault {
 	v.Target(&f.Target)
 	v.Duration("by", &f.By)
 	return f
@@ -31,7 +31,7 @@ func (ClockStep) blocked(*arena) error { return nil }
 func (f ClockStep) apply(s *arena) func() {
 	s.observe(f.Target.Known(), wallReads)
 	for _, id := range f.Target.Known() {
-		s.World.StepWall(id, f.By)
+		s.world.StepWall(id, f.By)
 	}
 	return nil
 }

@@ -64,12 +64,12 @@ func (s *arena) clockwork(node sim.NodeID) *clockwork {
 // regulate changes what is in force on a machine's clocks, and their rate if that
 // follows. Slews that have done their work until now end first.
 func (s *arena) regulate(node sim.NodeID, change func(c *clockwork)) {
-	c, now := s.clockwork(node), s.World.Now()
+	c, now := s.clockwork(node), s.world.Now()
 	done := c.work(now)
 	change(c)
 	before := c.ppm
 	if c.ppm, c.frozen = c.rate(); c.ppm != before {
-		s.World.Drift(node, c.ppm)
+		s.world.Drift(node, c.ppm)
 	}
 	s.attend(node, c)
 	for _, x := range done {
@@ -105,10 +105,10 @@ func (s *arena) attend(node sim.NodeID, c *clockwork) {
 	for _, x := range c.slews {
 		next = min(next, x.left)
 	}
-	if next > sim.Never-s.World.Now() { // longer than time lasts
+	if next > sim.Never-s.world.Now() { // longer than time lasts
 		return
 	}
-	s.World.After(next, func(*sim.World) {
+	s.world.After(next, func(*sim.World) {
 		if c.turn == turn {
 			s.regulate(node, func(*clockwork) {})
 		}

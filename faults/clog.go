@@ -24,7 +24,7 @@ func (f Clog) tells() string {
 	return "messages " + either(f.Way == In, "to ", either(f.Way == Out, "from ", "to and from ")) + people(f.Target.Known()) + " are held"
 }
 
-func (f Clog) visit(v Fields) Fault {
+func (f Clog) visit(v fieldVisitor) Fault {
 	v.Target(&f.Target)
 	v.Word("way", &f.Way, Out, In)
 	return f
@@ -44,10 +44,10 @@ func (f Clog) apply(s *arena) func() { return clog(s, f.Target.Known(), f.Way, s
 func clog(s *arena, nodes []sim.NodeID, way string, hit *bool) (end func()) {
 	var ends []func()
 	if way != In {
-		ends = append(ends, s.World.Disturb(sim.LinkRule{From: nodes, Clog: true, Hit: hit}))
+		ends = append(ends, s.world.Disturb(sim.LinkRule{From: nodes, Clog: true, Hit: hit}))
 	}
 	if way != Out {
-		ends = append(ends, s.World.Disturb(sim.LinkRule{To: nodes, Hold: true, Hit: hit}))
+		ends = append(ends, s.world.Disturb(sim.LinkRule{To: nodes, Hold: true, Hit: hit}))
 	}
 	return inTurn(ends)
 }

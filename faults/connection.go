@@ -28,7 +28,7 @@ type Connection struct {
 	Reply   bool     // selects the first packet of the reply; From and To still describe the request
 }
 
-func (c *Connection) fields(v Fields) {
+func (c *Connection) fields(v fieldVisitor) {
 	v.Name("type", &c.Type)
 	v.Nodes("from", &c.From)
 	v.Nodes("to", &c.To)
@@ -78,7 +78,7 @@ func (c Connection) missed(all bool) string {
 
 // intercept puts the fault's rule in force. took is called for each connection that it takes.
 func (c Connection) intercept(s *arena, t guests.Treatment, all bool, took func()) (end func()) {
-	met, hit, trace := s.met, s.hit(), s.World.Trace()
+	met, hit, trace := s.met, s.hit(), s.world.Trace()
 	struck := len(trace.Struck) - 1
 	number := func(id sim.NodeID) uint32 { return uint32(id) }
 	rule := guests.ConnectionRule{
@@ -94,9 +94,9 @@ func (c Connection) intercept(s *arena, t guests.Treatment, all bool, took func(
 		},
 	}
 	if c.Request != "" {
-		return c.interceptRequest(s.World, rule)
+		return c.interceptRequest(s.world, rule)
 	}
-	return s.World.Internals().Intercept(rule)
+	return s.world.Internals().Intercept(rule)
 }
 
 // retell adds the affected connection to the description of a fault.

@@ -72,7 +72,7 @@ type Progress struct {
 // A cluster that is idle and well goes round in circles too. So a lasso counts only if
 // the probe, which asks on for as long again as the bound, is still not answered.
 func (in *Installed) RunCore(c Core, stalls func()) Progress {
-	w := in.stage.World
+	w := in.stage.world
 	probe, ok := in.healForProbe(&c)
 	if !ok {
 		return Progress{}
@@ -108,7 +108,7 @@ func (in *Installed) RunCore(c Core, stalls func()) Progress {
 // healForProbe heals the world, lets servers recover for up to the bound, and adds the probe, which boots with the next
 // events. It must exist before a server is isolated, or it could still reach that server. ok is false if the run has ended.
 func (in *Installed) healForProbe(c *Core) (probe sim.NodeID, ok bool) {
-	w := in.stage.World
+	w := in.stage.world
 	if c.ProbeFirst {
 		probe = c.Probe(w)
 	}
@@ -185,12 +185,12 @@ func (in *Installed) LeaveCore(groups ...Group) (core []sim.NodeID, lacking stri
 func (in *Installed) leaveCore(partial bool, groups []Group) (core []sim.NodeID, lacking string) {
 	s := &in.stage
 	s.name, core = "core", []sim.NodeID{}
-	rest := s.World.Servers() // of no group yet
-	recovering, stopsNone := down.Recovering(s.World), false
+	rest := s.world.Servers() // of no group yet
+	recovering, stopsNone := down.Recovering(s.world), false
 	for _, g := range groups {
 		members := g.of(rest)
 		rest = slices.DeleteFunc(rest, func(id sim.NodeID) bool { return slices.Contains(members, id) })
-		running := slices.DeleteFunc(members, s.World.Halted)
+		running := slices.DeleteFunc(members, s.world.Halted)
 		if len(running) < g.Well && lacking == "" {
 			lacking = g.lacking(len(running))
 		}
@@ -199,15 +199,15 @@ func (in *Installed) leaveCore(partial bool, groups []Group) (core []sim.NodeID,
 		core = append(core, well...)
 	}
 	if stopsNone {
-		return slices.DeleteFunc(s.World.Servers(), s.World.Halted), lacking
+		return slices.DeleteFunc(s.world.Servers(), s.world.Halted), lacking
 	}
 	slices.Sort(core)
-	for _, id := range s.World.Servers() {
+	for _, id := range s.world.Servers() {
 		if slices.Contains(core, id) {
 			continue
 		}
 		ways := []Fault{Crash{Target: On(id)}, Isolate{Target: On(id), Clients: true}, Pause{Target: On(id)}}
-		if s.World.Internals().State().NoPowerLoss {
+		if s.world.Internals().State().NoPowerLoss {
 			ways[0] = ways[1]
 		}
 		if partial && len(core) > 1 {
@@ -221,7 +221,7 @@ func (in *Installed) leaveCore(partial bool, groups []Group) (core []sim.NodeID,
 
 // lastConnected leaves the first group of the latest partition out of some servers, if the plan asks for that and enough remain.
 func (in *Installed) lastConnected(servers []sim.NodeID, enough int) []sim.NodeID {
-	if !in.stage.World.Internals().State().LastPartition {
+	if !in.stage.world.Internals().State().LastPartition {
 		return servers
 	}
 	rest, latest := servers, sim.Time(0)
@@ -262,7 +262,7 @@ func (in *Installed) impose(f Fault) {
 		return
 	}
 	begun := in.strikes(f, f.String())
-	x := &inForce{begun: begun, text: f.String(), since: in.stage.World.Now(), crashed: crashedServer(f)}
+	x := &inForce{begun: begun, text: f.String(), since: in.stage.world.Now(), crashed: crashedServer(f)}
 	x.heal = f.apply(&in.stage)
 	in.force = append(in.force, x)
 }

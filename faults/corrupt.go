@@ -24,7 +24,7 @@ func (Corrupt) Kind() Kind       { return "corrupt" }
 func (f Corrupt) String() string { return spell(f) }
 func (f Corrupt) tells() string  { return f.links() + " corrupt messages" }
 
-func (f Corrupt) visit(v Fields) Fault {
+func (f Corrupt) visit(v fieldVisitor) Fault {
 	v.Int("ppm", &f.PPM)
 	v.Flag("undetected", &f.Undetected)
 	f.Scope.fields(v)

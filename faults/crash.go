@@ -37,7 +37,7 @@ func (Crash) Kind() Kind       { return "crash" }
 func (f Crash) String() string { return spell(f) }
 func (f Crash) tells() string  { return people(f.Target.Known()) + verb(f.Target, " crashes", " crash") }
 
-func (f Crash) visit(v Fields) Fault {
+func (f Crash) visit(v fieldVisitor) Fault {
 	v.Target(&f.Target)
 	model := f.Model.String()
 	if f.Model == 0 {
@@ -69,17 +69,17 @@ func (f Crash) blocked(s *arena) error { return s.allDown(f.Target.Known()) }
 
 func (f Crash) apply(s *arena) func() {
 	return onEach(s.up(f.Target.Known()), func(id sim.NodeID) func() {
-		s.World.Crash(id, f.Model)
+		s.world.Crash(id, f.Model)
 		return f.struck(s, id)
 	})
 }
 
 // struck restarts the victim on healing, unless it has been up since.
 func (f Crash) struck(s *arena, id sim.NodeID) (heal func()) {
-	inc := s.World.Incarnation(id)
+	inc := s.world.Incarnation(id)
 	return func() {
-		if s.World.Incarnation(id) == inc {
-			s.World.Restart(id)
+		if s.world.Incarnation(id) == inc {
+			s.world.Restart(id)
 		}
 	}
 }

@@ -19,7 +19,7 @@ func (Delay) Kind() Kind       { return "delay" }
 func (f Delay) String() string { return spell(f) }
 func (f Delay) tells() string  { return f.links() + " become slow" }
 
-func (f Delay) visit(v Fields) Fault {
+func (f Delay) visit(v fieldVisitor) Fault {
 	v.Dist("extra", &f.Extra)
 	f.Scope.fields(v)
 	return f

@@ -14,12 +14,12 @@ func (DiskFull) Kind() Kind       { return "disk_full" }
 func (f DiskFull) String() string { return spell(f) }
 func (f DiskFull) tells() string  { return f.disks() + " is full" }
 
-func (f DiskFull) visit(v Fields) Fault {
+func (f DiskFull) visit(v fieldVisitor) Fault {
 	f.Storage.fields(v)
 	return f
 }
 
-func (f DiskFull) validate() error          { return f.Storage.check() }
+func (f DiskFull) validate() error       { return f.Storage.check() }
 func (DiskFull) blocked(*arena) error    { return nil }
 func (f DiskFull) apply(s *arena) func() { return f.disturb(s, sim.DiskRule{Full: true}) }
 func (DiskFull) within(Model) error      { return nil }

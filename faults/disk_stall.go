@@ -12,12 +12,12 @@ func (DiskStall) Kind() Kind       { return "disk_stall" }
 func (f DiskStall) String() string { return spell(f) }
 func (f DiskStall) tells() string  { return f.disks() + " stalls" }
 
-func (f DiskStall) visit(v Fields) Fault {
+func (f DiskStall) visit(v fieldVisitor) Fault {
 	f.Storage.fields(v)
 	return f
 }
 
-func (f DiskStall) validate() error          { return f.Storage.check() }
+func (f DiskStall) validate() error       { return f.Storage.check() }
 func (DiskStall) blocked(*arena) error    { return nil }
 func (f DiskStall) apply(s *arena) func() { return f.disturb(s, sim.DiskRule{Stall: true}) }
 func (DiskStall) within(Model) error      { return nil }

@@ -24,7 +24,7 @@ func crashedServer(f Fault) sim.NodeID {
 // recent than that, it heals all other faults, and runs the world until the downtime is over. It reports whether the
 // run can continue.
 func (in *Installed) AwaitDowntime(least time.Duration, rules semantics.Rules) bool {
-	w := in.stage.World
+	w := in.stage.world
 	mayEnd := func(f *inForce) sim.Time { return f.since + sim.Time(least) }
 	isRecent := func(f *inForce) bool { return f.crashed != 0 && !f.stays && w.Now() < mayEnd(f) }
 	first := slices.IndexFunc(in.force, isRecent)

@@ -25,14 +25,14 @@ func (f DropConnection) tells() string {
 	return either(f.All, f.every()+"are silently dropped for good", f.waits("a drop"))
 }
 
-func (f DropConnection) visit(v Fields) Fault {
+func (f DropConnection) visit(v fieldVisitor) Fault {
 	f.fields(v)
 	v.Flag("all", &f.All)
 	v.Flag("acknowledged", &f.Acknowledged)
 	return f
 }
 
-func (f DropConnection) validate() error       { return f.check(f.All) }
+func (f DropConnection) validate() error    { return f.check(f.All) }
 func (DropConnection) blocked(*arena) error { return nil }
 func (f DropConnection) missed() string     { return f.Connection.missed(f.All) }
 func (DropConnection) within(Model) error   { return nil }

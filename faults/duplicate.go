@@ -15,7 +15,7 @@ func (Duplicate) Kind() Kind       { return "duplicate" }
 func (f Duplicate) String() string { return spell(f) }
 func (f Duplicate) tells() string  { return f.links() + " deliver messages twice" }
 
-func (f Duplicate) visit(v Fields) Fault {
+func (f Duplicate) visit(v fieldVisitor) Fault {
 	v.Int("ppm", &f.PPM)
 	f.Scope.fields(v)
 	return f

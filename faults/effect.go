@@ -38,7 +38,7 @@ func (s *arena) observe(nodes []sim.NodeID, count func(sim.Activity) uint64) (st
 	}
 	total := func() (n uint64) {
 		for _, id := range nodes {
-			n += count(s.World.Activity(id))
+			n += count(s.world.Activity(id))
 		}
 		return n
 	}
@@ -72,9 +72,9 @@ func (s *arena) needsView(f Fault) bool {
 	if !byRole {
 		return false
 	}
-	up := s.up(s.World.Servers())
+	up := s.up(s.world.Servers())
 	return len(up) > 0 && !slices.ContainsFunc(up, func(id sim.NodeID) bool {
-		_, ok := s.World.Node(id).(sim.Viewer)
+		_, ok := s.world.Node(id).(sim.Viewer)
 		return ok
 	})
 }

@@ -88,14 +88,14 @@ func checkEvent(id sim.Identity) error {
 	if id.Copy != 0 || id.Purpose != 0 {
 		return fmt.Errorf("after names an event, not a decision about it: remove copy and purpose")
 	}
-	return CheckIdentity(id)
+	return checkIdentity(id)
 }
 
 // opShift places a client's operation number in the counter of its draws.
 const opShift = 20
 
-// CheckIdentity says what an identity lacks to name something, or nil.
-func CheckIdentity(id sim.Identity) error {
+// checkIdentity says what an identity lacks to name something, or nil.
+func checkIdentity(id sim.Identity) error {
 	switch {
 	case id.K == 0:
 		return fmt.Errorf("k is missing; it counts from 1")

@@ -21,7 +21,7 @@ type Fault interface {
 
 	// visit shows every field to v, in the order of a plan, and returns the
 	// fault with what v made of them.
-	visit(v Fields) Fault
+	visit(v fieldVisitor) Fault
 
 	// validate says what is wrong with the fault by itself, or nil.
 	validate() error
@@ -95,7 +95,7 @@ var everyKind = []Fault{
 func Check(f Fault) error { return f.validate() }
 
 // Visit shows every field of a fault to v, in the order of a plan. It returns the fault with the changes that v made.
-func Visit(f Fault, v Fields) Fault { return f.visit(v) }
+func Visit(f Fault, v fieldVisitor) Fault { return f.visit(v) }
 
 // Weaker proposes milder faults of the same kind, the mildest first.
 func Weaker(f Fault) []Fault { return f.weaker() }

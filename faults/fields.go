@@ -11,10 +11,10 @@ import (
 	"distsim/sim"
 )
 
-// Fields sees the fields of a fault one by one: it may read them, to print a
+// fieldVisitor sees the fields of a fault one by one: it may read them, to print a
 // plan, or write them, to read one. A field at its zero value is left out of a
 // plan, and left alone when a plan leaves it out.
-type Fields interface {
+type fieldVisitor interface {
 	Target(t *Target)                               // target, with and was
 	Nodes(name string, ids *[]sim.NodeID)           // [n1, n2]
 	Groups(name string, groups *[][]sim.NodeID)     // [[n1, n2], [n3]]
@@ -26,9 +26,9 @@ type Fields interface {
 	Name(name string, v *string)                    // a name that the plan's author chose: any text
 }
 
-// visitNames shows a list of names to v. Fields cannot gain a method, so a visitor without Names sees one
+// visitNames shows a list of names to v. A visitor without Names sees one
 // name, with commas.
-func visitNames(v Fields, name string, list *[]string) {
+func visitNames(v fieldVisitor, name string, list *[]string) {
 	if v, ok := v.(interface{ Names(string, *[]string) }); ok {
 		v.Names(name, list)
 		return

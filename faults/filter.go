@@ -26,7 +26,7 @@ func (f Filter) tells() string {
 	return what + ends("from ", f.From) + ends("to ", f.To) + "are lost"
 }
 
-func (f Filter) visit(v Fields) Fault {
+func (f Filter) visit(v fieldVisitor) Fault {
 	v.Name("type", &f.Type)
 	v.Nodes("from", &f.From)
 	v.Nodes("to", &f.To)
@@ -47,7 +47,7 @@ func (Filter) otherwise(field string) string {
 func (Filter) blocked(*arena) error { return nil }
 
 func (f Filter) apply(s *arena) func() {
-	return s.World.Disturb(sim.LinkRule{From: f.From, To: f.To, Type: f.Type, Cut: true, Met: s.met, Hit: s.hit()})
+	return s.world.Disturb(sim.LinkRule{From: f.From, To: f.To, Type: f.Type, Cut: true, Met: s.met, Hit: s.hit()})
 }
 
 func (f Filter) missed() string {

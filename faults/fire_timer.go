@@ -25,7 +25,7 @@ func (f FireTimer) tells() string {
 	return either(name == "", "the next timer", "the timer "+name) + " of " + people(f.Target.Known()) + " fires early"
 }
 
-func (f FireTimer) visit(v Fields) Fault {
+func (f FireTimer) visit(v fieldVisitor) Fault {
 	v.Target(&f.Target)
 	v.Name("type", &f.Type)
 	return f
@@ -33,11 +33,13 @@ func (f FireTimer) visit(v Fields) Fault {
 
 func (FireTimer) otherwise(field string) string { return either(field == "type", "any timer", "") }
 
-func (f FireTimer) validate() error { return firstError(f.Target.required(), checkName("type", f.Type)) }
+func (f FireTimer) validate() error {
+	return firstError(f.Target.required(), checkName("type", f.Type))
+}
 
 func (f FireTimer) blocked(s *arena) error {
 	for _, id := range f.Target.Known() {
-		if f.next(s.World, id) >= 0 {
+		if f.next(s.world, id) >= 0 {
 			return nil
 		}
 	}
@@ -46,8 +48,8 @@ func (f FireTimer) blocked(s *arena) error {
 
 func (f FireTimer) apply(s *arena) func() {
 	for _, id := range f.Target.Known() {
-		if i := f.next(s.World, id); i >= 0 {
-			s.World.Internals().Expire(uint32(id), i)
+		if i := f.next(s.world, id); i >= 0 {
+			s.world.Internals().Expire(uint32(id), i)
 		}
 	}
 	return nil

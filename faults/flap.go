@@ -18,7 +18,7 @@ func (Flap) Kind() Kind       { return "flap" }
 func (f Flap) String() string { return spell(f) }
 func (f Flap) tells() string  { return f.links() + " go down and up again" }
 
-func (f Flap) visit(v Fields) Fault {
+func (f Flap) visit(v fieldVisitor) Fault {
 	v.Duration("down", &f.Down)
 	v.Duration("up", &f.Up)
 	f.Scope.fields(v)
@@ -47,7 +47,7 @@ func (f Flap) apply(s *arena) func() {
 	var end, down, up func()
 	name, hit := s.name, s.hit()
 	later := func(d time.Duration, do func()) {
-		s.World.After(sim.Time(d), func(*sim.World) {
+		s.world.After(sim.Time(d), func(*sim.World) {
 			if !over {
 				do()
 			}

@@ -22,12 +22,12 @@ func (f Freeze) tells() string {
 	return verb(f.Target, "the process of ", "the processes of ") + people(f.Target.Known()) + verb(f.Target, " is frozen", " are frozen")
 }
 
-func (f Freeze) visit(v Fields) Fault {
+func (f Freeze) visit(v fieldVisitor) Fault {
 	v.Target(&f.Target)
 	return f
 }
 
-func (f Freeze) validate() error           { return f.Target.required() }
+func (f Freeze) validate() error        { return f.Target.required() }
 func (f Freeze) blocked(s *arena) error { return s.allDown(f.Target.Known()) }
 
 func (f Freeze) apply(s *arena) func() {
@@ -38,7 +38,7 @@ func (f Freeze) apply(s *arena) func() {
 		}
 	}
 	return onEach(s.up(f.Target.Known()), func(id sim.NodeID) func() {
-		if process, ok := s.World.Node(id).(guests.Freezer); ok {
+		if process, ok := s.world.Node(id).(guests.Freezer); ok {
 			if thaw := process.Freeze(waited); thaw != nil {
 				return thaw
 			}

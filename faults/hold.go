@@ -18,12 +18,12 @@ func (Hold) Kind() Kind       { return "hold" }
 func (f Hold) String() string { return spell(f) }
 func (f Hold) tells() string  { return f.links() + " hold messages back" }
 
-func (f Hold) visit(v Fields) Fault {
+func (f Hold) visit(v fieldVisitor) Fault {
 	f.Scope.fields(v)
 	return f
 }
 
-func (f Hold) validate() error          { return f.Scope.check() }
+func (f Hold) validate() error       { return f.Scope.check() }
 func (Hold) blocked(*arena) error    { return nil }
 func (f Hold) apply(s *arena) func() { return f.disturb(s, sim.LinkRule{Hold: true}) }
 func (Hold) within(Model) error      { return nil }

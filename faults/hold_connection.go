@@ -33,7 +33,7 @@ func (HoldConnection) Kind() Kind       { return "hold_connection" }
 func (f HoldConnection) String() string { return spell(f) }
 func (f HoldConnection) tells() string  { return f.waits("a hold") }
 
-func (f HoldConnection) visit(v Fields) Fault {
+func (f HoldConnection) visit(v fieldVisitor) Fault {
 	f.fields(v)
 	v.Duration("delay", &f.Delay)
 	return f
@@ -52,7 +52,7 @@ func (HoldConnection) within(Model) error   { return nil }
 func (HoldConnection) weaker() []Fault      { return nil }
 
 func (f HoldConnection) apply(s *arena) func() {
-	w, over := s.World, s.over
+	w, over := s.world, s.over
 	return f.intercept(s, guests.Hold, false, func() {
 		if f.Delay > 0 && over != nil {
 			w.After(sim.Time(f.Delay), func(*sim.World) { over() })

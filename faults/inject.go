@@ -10,7 +10,7 @@ import (
 
 // Inject adds a fault that begins now. It returns nil if the fault finds no target.
 func (in internals) Inject(f Fault) (heal func()) {
-	w := in.stage.World
+	w := in.stage.world
 	i, before := in.add(Entry{Fault: f, At: w.Now()}), len(in.force)
 	in.strike(i, Patience)
 	if !in.struck[i] {

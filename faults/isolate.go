@@ -23,7 +23,7 @@ func (f Isolate) tells() string {
 	return people(f.Target.Known()) + verb(f.Target, " is", " are") + " isolated from the " + other + either(f.Clients, "nodes", "servers")
 }
 
-func (f Isolate) visit(v Fields) Fault {
+func (f Isolate) visit(v fieldVisitor) Fault {
 	v.Target(&f.Target)
 	v.Flag("clients", &f.Clients)
 	return f
@@ -32,7 +32,7 @@ func (f Isolate) visit(v Fields) Fault {
 func (f Isolate) validate() error { return f.Target.required() }
 
 func (f Isolate) blocked(s *arena) error {
-	if len(others(s.World, f.Target.Known(), f.Clients)) == 0 {
+	if len(others(s.world, f.Target.Known(), f.Clients)) == 0 {
 		return reason{text: "there is no other server to isolate it from"}
 	}
 	return nil
@@ -40,8 +40,8 @@ func (f Isolate) blocked(s *arena) error {
 
 func (f Isolate) apply(s *arena) func() {
 	victims := f.Target.Known()
-	rest := others(s.World, victims, f.Clients)
-	return s.World.Disturb(sim.LinkRule{Groups: [][]sim.NodeID{victims, rest}, Cut: true, Hit: s.hit()})
+	rest := others(s.world, victims, f.Clients)
+	return s.world.Disturb(sim.LinkRule{Groups: [][]sim.NodeID{victims, rest}, Cut: true, Hit: s.hit()})
 }
 
 func (Isolate) within(Model) error { return nil }

@@ -28,7 +28,7 @@ func (f KillChild) tells() string {
 	return "a child process of " + people(f.Target.Known()) + " is killed" + either(f.Title == "", "", fmt.Sprintf(" (%.60s)", f.Title))
 }
 
-func (f KillChild) visit(v Fields) Fault {
+func (f KillChild) visit(v fieldVisitor) Fault {
 	v.Target(&f.Target)
 	v.Name("title", &f.Title)
 	return f
@@ -38,7 +38,9 @@ func (f KillChild) otherwise(field string) string {
 	return either(field == "title", "any process but the first", "")
 }
 
-func (f KillChild) validate() error { return firstError(f.Target.required(), checkName("title", f.Title)) }
+func (f KillChild) validate() error {
+	return firstError(f.Target.required(), checkName("title", f.Title))
+}
 
 func (f KillChild) blocked(s *arena) error {
 	if len(f.parents(s)) == 0 {
@@ -49,7 +51,7 @@ func (f KillChild) blocked(s *arena) error {
 
 func (f KillChild) parents(s *arena) (all []guests.Parent) {
 	for _, id := range s.up(f.Target.Known()) {
-		if p, ok := s.World.Node(id).(guests.Parent); ok && p.Children() > 0 {
+		if p, ok := s.world.Node(id).(guests.Parent); ok && p.Children() > 0 {
 			all = append(all, p)
 		}
 	}
@@ -57,7 +59,7 @@ func (f KillChild) parents(s *arena) (all []guests.Parent) {
 }
 
 func (f KillChild) apply(s *arena) func() {
-	hit, trace := s.hit(), s.World.Trace()
+	hit, trace := s.hit(), s.world.Trace()
 	struck := len(trace.Struck) - 1
 	done := func(title string) {
 		if hit == nil {
@@ -67,7 +69,7 @@ func (f KillChild) apply(s *arena) func() {
 			trace.Struck[struck].Words = KillChild{f.Target, title}.tells()
 		}
 	}
-	pick := sim.Draw(s.World.Seed(), sim.Identity{Subject: sim.OfPlanner, Name: s.name + " child", K: 1})
+	pick := sim.Draw(s.world.Seed(), sim.Identity{Subject: sim.OfPlanner, Name: s.name + " child", K: 1})
 	for _, p := range f.parents(s) {
 		p.KillChild(guests.Kill{Title: f.Title, Pick: int64(pick % million), Done: done})
 	}

@@ -34,7 +34,7 @@ func (in *Installed) Lasting() bool { return len(in.lastingCuts()) > 0 }
 // returns a core that is whole; nil: nothing is promised, and all links stay healed.
 func (in *Installed) coreUnderCuts(c *Core, probe sim.NodeID) []sim.NodeID {
 	s, cuts := &in.stage, in.lastingCuts()
-	if len(cuts) == 0 || c.Cuts == nil || len(c.Groups) != 1 || c.Groups[0].Members != nil || !c.Cuts.If(s.World) {
+	if len(cuts) == 0 || c.Cuts == nil || len(c.Groups) != 1 || c.Groups[0].Members != nil || !c.Cuts.If(s.world) {
 		return nil
 	}
 	heals := make([]func(), len(cuts))
@@ -42,9 +42,9 @@ func (in *Installed) coreUnderCuts(c *Core, probe sim.NodeID) []sim.NodeID {
 		heals[i] = f.apply(s)
 	}
 	var core []sim.NodeID
-	if up := s.up(s.World.Servers()); partial(s.World, up) {
+	if up := s.up(s.world.Servers()); partial(s.world, up) {
 		s.name = "core"
-		core = whole(s.World, []sim.NodeID{probe}, s.some(len(up), up), c.Groups[0].Well)
+		core = whole(s.world, []sim.NodeID{probe}, s.some(len(up), up), c.Groups[0].Well)
 	}
 	inTurn(heals)()
 	if core == nil {

@@ -15,7 +15,7 @@ func (Loss) Kind() Kind       { return "loss" }
 func (f Loss) String() string { return spell(f) }
 func (f Loss) tells() string  { return f.links() + " lose messages" }
 
-func (f Loss) visit(v Fields) Fault {
+func (f Loss) visit(v fieldVisitor) Fault {
 	v.Int("ppm", &f.PPM)
 	f.Scope.fields(v)
 	return f

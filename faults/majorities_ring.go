@@ -25,7 +25,7 @@ func (MajoritiesRing) tells() string {
 	return "a ring partition gives each member a different majority"
 }
 
-func (f MajoritiesRing) visit(v Fields) Fault {
+func (f MajoritiesRing) visit(v fieldVisitor) Fault {
 	v.Nodes("order", &f.Order)
 	return f
 }
@@ -43,7 +43,7 @@ func (f MajoritiesRing) validate() error {
 
 func (f MajoritiesRing) circle(s *arena) []sim.NodeID {
 	if f.Order == nil {
-		return s.World.Servers()
+		return s.world.Servers()
 	}
 	return f.Order
 }
@@ -67,7 +67,7 @@ func (f MajoritiesRing) apply(s *arena) func() {
 		}
 		if unseen := without(ring, seen); len(unseen) > 0 {
 			slices.Sort(unseen)
-			ends = append(ends, s.World.Disturb(sim.LinkRule{From: []sim.NodeID{id}, To: unseen, Cut: true, Hit: s.hit()}))
+			ends = append(ends, s.world.Disturb(sim.LinkRule{From: []sim.NodeID{id}, To: unseen, Cut: true, Hit: s.hit()}))
 		}
 	}
 	return inTurn(ends)

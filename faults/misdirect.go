@@ -16,13 +16,13 @@ func (Misdirect) Kind() Kind       { return "misdirect" }
 func (f Misdirect) String() string { return spell(f) }
 func (f Misdirect) tells() string  { return f.disks() + " writes to the wrong places" }
 
-func (f Misdirect) visit(v Fields) Fault {
+func (f Misdirect) visit(v fieldVisitor) Fault {
 	v.Int("ppm", &f.PPM)
 	f.Storage.fields(v)
 	return f
 }
 
-func (f Misdirect) validate() error       { return firstError(checkPPM(f.PPM), f.Storage.check()) }
+func (f Misdirect) validate() error    { return firstError(checkPPM(f.PPM), f.Storage.check()) }
 func (Misdirect) blocked(*arena) error { return nil }
 func (f Misdirect) apply(s *arena) func() {
 	return f.disturb(s, sim.DiskRule{Misdirect: uint32(f.PPM)})

@@ -76,7 +76,7 @@ func (t Target) mayMean(s *arena, id sim.NodeID) bool {
 
 // lurk makes a fault wait for its moment.
 func (in *Installed) lurk(i int) {
-	w, m := in.stage.World, in.entries[i].Moment
+	w, m := in.stage.world, in.entries[i].Moment
 	if in.over {
 		in.skip(i, reason{text: "the fault phase is over"})
 		return

@@ -63,7 +63,7 @@ func (o Override) ValueText() string {
 
 // Check says what is wrong with the override by itself.
 func (o Override) Check() error {
-	if err := firstError(o.checkPurpose(), CheckIdentity(o.ID)); err != nil {
+	if err := firstError(o.checkPurpose(), checkIdentity(o.ID)); err != nil {
 		return err
 	}
 	switch {

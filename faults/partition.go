@@ -40,7 +40,7 @@ func (f Partition) tellsAmong(servers []sim.NodeID) string {
 	return "the network splits in two"
 }
 
-func (f Partition) visit(v Fields) Fault {
+func (f Partition) visit(v fieldVisitor) Fault {
 	v.Groups("groups", &f.Groups)
 	v.Target(&f.Target)
 	return f
@@ -70,7 +70,7 @@ func (f Partition) validate() error {
 }
 
 func (f Partition) blocked(s *arena) error {
-	if f.Groups == nil && len(others(s.World, f.Target.Known(), false)) == 0 {
+	if f.Groups == nil && len(others(s.world, f.Target.Known(), false)) == 0 {
 		return reason{text: "there is no other server to partition it from"}
 	}
 	return nil
@@ -80,9 +80,9 @@ func (f Partition) apply(s *arena) func() {
 	groups := f.Groups
 	if groups == nil {
 		side := f.Target.Known()
-		groups = [][]sim.NodeID{side, others(s.World, side, false)}
+		groups = [][]sim.NodeID{side, others(s.world, side, false)}
 	}
-	return s.World.Disturb(sim.LinkRule{Groups: groups, Cut: true, Hit: s.hit()})
+	return s.world.Disturb(sim.LinkRule{Groups: groups, Cut: true, Hit: s.hit()})
 }
 
 func (Partition) servers() int       { return 2 }

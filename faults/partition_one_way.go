@@ -25,7 +25,7 @@ func (f PartitionOneWay) tells() string {
 	return people(f.Target.Known()) + either(f.Way == In, " cannot receive from ", " cannot send to ") + peers
 }
 
-func (f PartitionOneWay) visit(v Fields) Fault {
+func (f PartitionOneWay) visit(v fieldVisitor) Fault {
 	f.Scope.fields(v)
 	return f
 }
@@ -42,7 +42,7 @@ func (f PartitionOneWay) validate() error {
 }
 
 func (f PartitionOneWay) blocked(s *arena) error {
-	if f.Peers == nil && len(others(s.World, f.Target.Known(), false)) == 0 {
+	if f.Peers == nil && len(others(s.world, f.Target.Known(), false)) == 0 {
 		return reason{text: "there is no other server to partition it from"}
 	}
 	return nil
@@ -50,7 +50,7 @@ func (f PartitionOneWay) blocked(s *arena) error {
 
 func (f PartitionOneWay) apply(s *arena) func() {
 	if f.Peers == nil {
-		f.Peers = others(s.World, f.Target.Known(), false)
+		f.Peers = others(s.world, f.Target.Known(), false)
 	}
 	return f.disturb(s, sim.LinkRule{Cut: true})
 }

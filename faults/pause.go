@@ -21,7 +21,7 @@ func (f Pause) tells() string {
 	return people(f.Target.Known()) + verb(f.Target, " is paused", " are paused")
 }
 
-func (f Pause) visit(v Fields) Fault {
+func (f Pause) visit(v fieldVisitor) Fault {
 	v.Target(&f.Target)
 	v.Int("before_effect", &f.BeforeEffect)
 	return f

@@ -18,13 +18,13 @@ func (f PhantomWrite) tells() string {
 	return f.disks() + " acknowledges writes without persisting them"
 }
 
-func (f PhantomWrite) visit(v Fields) Fault {
+func (f PhantomWrite) visit(v fieldVisitor) Fault {
 	v.Int("ppm", &f.PPM)
 	f.Storage.fields(v)
 	return f
 }
 
-func (f PhantomWrite) validate() error       { return firstError(checkPPM(f.PPM), f.Storage.check()) }
+func (f PhantomWrite) validate() error    { return firstError(checkPPM(f.PPM), f.Storage.check()) }
 func (PhantomWrite) blocked(*arena) error { return nil }
 func (f PhantomWrite) apply(s *arena) func() {
 	return f.disturb(s, sim.DiskRule{Phantom: uint32(f.PPM)})

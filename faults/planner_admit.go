@@ -21,7 +21,7 @@ type admission struct {
 
 // admits reports whether a fault with resolved targets may strike now. If so, the caller must inject it.
 func (in *Installed) admits(f Fault) bool {
-	a, w := in.admission, in.stage.World
+	a, w := in.admission, in.stage.world
 	if _, stops := f.(stopper); a == nil || !stops {
 		return true
 	}
@@ -71,7 +71,7 @@ func (in *Installed) isWithdrawn(i int) bool {
 
 // noteTooManyDown tells the runner of the first listed fault that leaves the model because of a recovery.
 func (in *Installed) noteTooManyDown(i int) {
-	state, e := in.stage.World.Internals().State(), in.entries[i]
+	state, e := in.stage.world.Internals().State(), in.entries[i]
 	if _, stops := e.Fault.(stopper); !stops || state.MaxDown == 0 || state.TooManyDown != nil {
 		return
 	}
@@ -87,7 +87,7 @@ func (in *Installed) checkDown(f Fault, maxDown int) error {
 			others = append(others, asStop(x.fault))
 		}
 	}
-	return down.Check(in.stage.World, maxDown, asStop(f), others)
+	return down.Check(in.stage.world, maxDown, asStop(f), others)
 }
 
 // asStop needs a stopper with resolved targets.

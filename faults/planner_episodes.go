@@ -40,7 +40,7 @@ func InstallEpisodes(c *recovery.Checks, w *sim.World, listed []Entry, m Model, 
 // the nodes that the episode restarts; that may run the world on, and reports whether the episode is still wanted.
 // A seed that has cost more work than its budget goes on with its last episode, or with none if it is far beyond.
 func (in internals) NextEpisode(c *recovery.Checks, work uint64, before func(restarted []sim.NodeID) bool) (e recovery.Episode, ok bool) {
-	x, w := in.episodes, in.stage.World
+	x, w := in.episodes, in.stage.world
 	lead := sim.Time(w.Internals().State().Lead)
 	var next []Entry
 	if x.planner != nil {
@@ -102,7 +102,7 @@ func (in *Installed) FollowsAtOnce() bool {
 		return false
 	}
 	next := in.entries[x.waiting[0]]
-	return requestOfEntry(next) != nil && next.At <= in.stage.World.Now()+sim.Time(grain)
+	return requestOfEntry(next) != nil && next.At <= in.stage.world.Now()+sim.Time(grain)
 }
 
 // restartedBy lists the nodes that some entries name for a restart.

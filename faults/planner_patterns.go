@@ -280,7 +280,7 @@ func (s *scenes) raceFailover(node sim.NodeID) {
 // RunLongFaults ends the fault phase, and generates no more faults. Model.Long lets some faults last longer than
 // Model.Most, and RunLongFaults runs the world until those have healed. It reports whether the run can continue.
 func (in *Installed) RunLongFaults(m Model) bool {
-	w, ok := in.stage.World, true
+	w, ok := in.stage.world, true
 	if s := in.scenes; s != nil && (in.longFaultsEnd(m) > w.Now()+sim.Time(s.timeout()/16) || s.hasLongAbsence()) {
 		ok = s.endOpen()
 	}

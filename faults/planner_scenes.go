@@ -125,7 +125,7 @@ type openFault struct {
 func (o openFault) ages() bool { return o.until < forGood }
 
 func newScenes(in *Installed, m Model, st style, x *Excerpt) *scenes {
-	s := &scenes{style: st, excerpt: x, in: in, w: in.stage.World, model: m, healed: map[*pattern]sim.Time{}}
+	s := &scenes{style: st, excerpt: x, in: in, w: in.stage.world, model: m, healed: map[*pattern]sim.Time{}}
 	s.steps = newStepCounter(s.w, &s.style)
 	if !s.w.Internals().State().Holding {
 		s.start()
@@ -171,9 +171,9 @@ func (in *Installed) RunWhile(until sim.Time, goOn func() bool) bool {
 	case in.scenes != nil && !in.over:
 		return in.scenes.runWhile(until, goOn)
 	case goOn == nil:
-		return in.stage.World.RunUntil(until)
+		return in.stage.world.RunUntil(until)
 	}
-	return in.stage.World.RunWhile(until, goOn)
+	return in.stage.world.RunWhile(until, goOn)
 }
 
 func (s *scenes) runWhile(until sim.Time, goOn func() bool) bool {

@@ -10,7 +10,7 @@ import (
 
 // postpone leaves it to the runner to schedule the faults, once the servers are set up.
 func (in *Installed) postpone(state *startup.State) {
-	w := in.stage.World
+	w := in.stage.world
 	for _, e := range in.entries {
 		if f, ok := e.Fault.(Stall); ok {
 			f.selectBuilds(w) // before the first boots
@@ -35,13 +35,13 @@ func (in *Installed) suspend(d time.Duration) {
 	if in.over {
 		return
 	}
-	in.resumes = max(in.resumes, in.stage.World.Now()+sim.Time(d))
+	in.resumes = max(in.resumes, in.stage.world.Now()+sim.Time(d))
 	for len(in.force) > 0 {
 		in.end(in.force[0])
 	}
 }
 
-func (in *Installed) suspended() bool { return in.stage.World.Now() < in.resumes }
+func (in *Installed) suspended() bool { return in.stage.world.Now() < in.resumes }
 
 // workload lists the clients that faults may aim at: all but the setup client.
 func workload(w *sim.World) []sim.NodeID {

@@ -12,12 +12,12 @@ func (ReadError) Kind() Kind       { return "read_error" }
 func (f ReadError) String() string { return spell(f) }
 func (f ReadError) tells() string  { return "reads from " + f.disks() + " fail" }
 
-func (f ReadError) visit(v Fields) Fault {
+func (f ReadError) visit(v fieldVisitor) Fault {
 	f.Storage.fields(v)
 	return f
 }
 
-func (f ReadError) validate() error          { return f.Storage.check() }
+func (f ReadError) validate() error       { return f.Storage.check() }
 func (ReadError) blocked(*arena) error    { return nil }
 func (f ReadError) apply(s *arena) func() { return f.disturb(s, sim.DiskRule{ReadError: true}) }
 func (ReadError) within(Model) error      { return nil }

@@ -30,7 +30,7 @@ func (f Recreate) tells() string {
 	return people(f.Target.Known()) + verb(f.Target, " is stopped for a new container", " are stopped for new containers")
 }
 
-func (f Recreate) visit(v Fields) Fault {
+func (f Recreate) visit(v fieldVisitor) Fault {
 	v.Target(&f.Target)
 	v.Flag("keep_files", &f.KeepFiles)
 	return f
@@ -39,7 +39,7 @@ func (f Recreate) visit(v Fields) Fault {
 func (f Recreate) validate() error { return f.Target.required() }
 
 func (f Recreate) blocked(s *arena) error {
-	victims := f.affected(s.World, f.Target.Known())
+	victims := f.affected(s.world, f.Target.Known())
 	if len(victims) == 0 {
 		return errors.New("no target would lose the files of a container image, or get a new address")
 	}
@@ -47,9 +47,9 @@ func (f Recreate) blocked(s *arena) error {
 }
 
 func (f Recreate) apply(s *arena) func() {
-	victims := s.up(f.affected(s.World, f.Target.Known()))
+	victims := s.up(f.affected(s.world, f.Target.Known()))
 	for _, id := range victims {
-		m := s.World.Internals().Guest(uint32(id))
+		m := s.world.Internals().Guest(uint32(id))
 		m.Moving = true
 		m.Recreated = m.Recreated || m.HasImage() && !f.KeepFiles
 	}

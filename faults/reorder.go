@@ -21,7 +21,7 @@ func (Reorder) Kind() Kind       { return "reorder" }
 func (f Reorder) String() string { return spell(f) }
 func (f Reorder) tells() string  { return f.links() + " reorder messages" }
 
-func (f Reorder) visit(v Fields) Fault {
+func (f Reorder) visit(v fieldVisitor) Fault {
 	v.Int("ppm", &f.PPM)
 	v.Duration("window", &f.Window)
 	f.Scope.fields(v)

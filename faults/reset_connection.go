@@ -26,7 +26,7 @@ func (f ResetConnection) tells() string {
 	return either(f.All, f.every()+"are reset", f.waits("a reset"))
 }
 
-func (f ResetConnection) visit(v Fields) Fault {
+func (f ResetConnection) visit(v fieldVisitor) Fault {
 	f.fields(v)
 	v.Flag("all", &f.All)
 	v.Flag("truncate", &f.Truncate)

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"distsim/internal/plan/planerr"
 	"distsim/sim"
 	"distsim/sim/history/ops"
 )
@@ -34,16 +35,16 @@ func many(n int, what string) string {
 }
 
 // identity says which node that an identity names does not exist, and where, or nil.
-func (r roster) identity(id sim.Identity) *PlaceError {
+func (r roster) identity(id sim.Identity) *planerr.PlaceError {
 	subject, node := subjectKey(id.Subject), "node"
 	if id.Subject == sim.OfMessage {
 		node = "from"
 	}
 	if err := r.missing(id.Node); err != nil {
-		return &PlaceError{[]string{subject, node}, err}
+		return &planerr.PlaceError{Path: []string{subject, node}, Err: err}
 	}
 	if err := r.missing(id.Peer); err != nil {
-		return &PlaceError{[]string{subject, "to"}, err}
+		return &planerr.PlaceError{Path: []string{subject, "to"}, Err: err}
 	}
 	return nil
 }
@@ -72,7 +73,7 @@ func (e Entry) checkNodes(there roster) error {
 	look := func(field string, ids ...sim.NodeID) {
 		for _, id := range ids {
 			if why := there.missing(id); why != nil && err == nil {
-				err = &PlaceError{[]string{string(e.Fault.Kind()), field}, why}
+				err = &planerr.PlaceError{Path: []string{string(e.Fault.Kind()), field}, Err: why}
 			}
 		}
 	}
@@ -88,16 +89,16 @@ func (p *Plan) CheckNodes(w *sim.World, later ...sim.NodeID) error {
 	if p.Workload != nil {
 		for i, c := range p.Workload.Calls {
 			if id := sim.Client(c.ID.Client); !slices.Contains(there.clients, id) {
-				return &PlaceError{[]string{"workload", item(i), "op"}, there.missing(id)}
+				return &planerr.PlaceError{Path: []string{"workload", item(i), "op"}, Err: there.missing(id)}
 			}
 			if c.Via != 0 && there.missing(c.Via) != nil {
-				return &PlaceError{[]string{"workload", item(i), "via"}, there.missing(c.Via)}
+				return &planerr.PlaceError{Path: []string{"workload", item(i), "via"}, Err: there.missing(c.Via)}
 			}
 		}
 	}
 	for _, q := range p.Quotas {
 		if err := there.missing(sim.Client(q.Client)); err != nil {
-			return &PlaceError{[]string{"workload"}, err}
+			return &planerr.PlaceError{Path: []string{"workload"}, Err: err}
 		}
 	}
 	there.later = later
@@ -122,11 +123,11 @@ func (p *Plan) CheckOperations(vocabulary ops.Vocabulary) error {
 		vocabulary = ops.KV()
 	}
 	if len(vocabulary) == 0 {
-		return &PlaceError{[]string{"workload"}, errors.New("the clients of this scenario cannot take a list of operations; write workload: drawn, or omit workload")}
+		return &planerr.PlaceError{Path: []string{"workload"}, Err: errors.New("the clients of this scenario cannot take a list of operations; write workload: drawn, or omit workload")}
 	}
 	for i, c := range p.Workload.Calls {
 		if op := c.Operation(); !vocabulary.Has(op) {
-			return &PlaceError{[]string{"workload", item(i), op.Verb()}, fmt.Errorf("%v: the clients of this scenario cannot %s; want one of %s",
+			return &planerr.PlaceError{Path: []string{"workload", item(i), op.Verb()}, Err: fmt.Errorf("%v: the clients of this scenario cannot %s; want one of %s",
 				c.ID, op.Verb(), strings.Join(vocabulary.Verbs(), ", "))}
 		}
 	}

@@ -19,7 +19,7 @@ const (
 	In  = "in"
 )
 
-func (c *Scope) fields(v Fields) {
+func (c *Scope) fields(v fieldVisitor) {
 	v.Target(&c.Target)
 	v.Word("way", &c.Way, Out, In)
 	v.Nodes("peers", &c.Peers)
@@ -57,11 +57,11 @@ func (c Scope) disturb(s *arena, rule sim.LinkRule) (end func()) {
 		rule.Hit = s.hit()
 	}
 	if c.Target.None() {
-		return s.World.Disturb(rule)
+		return s.world.Disturb(rule)
 	}
 	of, peers := c.Target.Known(), c.Peers
 	if peers == nil {
-		peers = append(s.World.Servers(), s.World.Clients()...)
+		peers = append(s.world.Servers(), s.world.Clients()...)
 	}
 	var ends []func()
 	put := func(from, to []sim.NodeID) {
@@ -69,7 +69,7 @@ func (c Scope) disturb(s *arena, rule sim.LinkRule) (end func()) {
 			return
 		}
 		rule.From, rule.To = from, to
-		ends = append(ends, s.World.Disturb(rule))
+		ends = append(ends, s.world.Disturb(rule))
 	}
 	if c.Way != In {
 		put(of, peers)

@@ -24,7 +24,7 @@ func (f Slow) tells() string {
 	return people(f.Target.Known()) + verb(f.Target, " becomes", " become") + " slow"
 }
 
-func (f Slow) visit(v Fields) Fault {
+func (f Slow) visit(v fieldVisitor) Fault {
 	v.Target(&f.Target)
 	v.Dist("by", &f.By)
 	return f
@@ -44,7 +44,7 @@ func (Slow) blocked(*arena) error { return nil }
 
 func (f Slow) apply(s *arena) func() {
 	slowSteps := func(a sim.Activity) uint64 { return a.SlowSteps }
-	return s.onEachObserved(f.Target.Known(), slowSteps, func(id sim.NodeID) func() { return s.World.Slow(id, f.By, s.name) })
+	return s.onEachObserved(f.Target.Known(), slowSteps, func(id sim.NodeID) func() { return s.world.Slow(id, f.By, s.name) })
 }
 
 func (f Slow) within(m Model) error { return atMost("by", f.By.Max(), m.Slow) }

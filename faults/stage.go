@@ -10,7 +10,7 @@ import (
 // arena is a world with the faults in force on it. It keeps the books that let
 // overlapping faults compose: each ends only what it began.
 type arena struct {
-	World *sim.World
+	world *sim.World
 
 	pauses []hold
 	clocks map[sim.NodeID]*clockwork // looked up, never walked
@@ -49,19 +49,19 @@ func (s *arena) pick(n int) int {
 		s.picks = map[string]uint64{}
 	}
 	s.picks[s.name]++
-	return s.World.Pick(sim.Identity{Subject: sim.OfPlanner, Name: s.name, K: s.picks[s.name], Purpose: sim.ForTarget}, n)
+	return s.world.Pick(sim.Identity{Subject: sim.OfPlanner, Name: s.name, K: s.picks[s.name], Purpose: sim.ForTarget}, n)
 }
 
 // pause holds a process until the returned function lets go of it. A crash ends
 // the hold: it was of the process, not of the machine.
 func (s *arena) pause(node sim.NodeID) (release func()) {
 	s.claims++
-	h := hold{s.claims, node, s.World.Incarnation(node)}
-	releasing := s.World.Paused(node) && !s.held(h)
+	h := hold{s.claims, node, s.world.Incarnation(node)}
+	releasing := s.world.Paused(node) && !s.held(h)
 	s.pauses = append(s.pauses, h)
-	s.World.Pause(node)
+	s.world.Pause(node)
 	if releasing { // its resume is due at this very instant: pause again after it
-		s.World.After(0, func(w *sim.World) {
+		s.world.After(0, func(w *sim.World) {
 			if s.held(h) && w.Incarnation(node) == h.inc {
 				w.Pause(node)
 			}
@@ -69,8 +69,8 @@ func (s *arena) pause(node sim.NodeID) (release func()) {
 	}
 	return func() {
 		s.pauses = slices.DeleteFunc(s.pauses, func(x hold) bool { return x.claim == h.claim })
-		if !s.held(h) && s.World.Incarnation(node) == h.inc {
-			s.World.Resume(node)
+		if !s.held(h) && s.world.Incarnation(node) == h.inc {
+			s.world.Resume(node)
 		}
 	}
 }
@@ -89,7 +89,7 @@ func abs[T ~int64](x T) T {
 
 // allDown says that none of the nodes is up, or nil.
 func (s *arena) allDown(nodes []sim.NodeID) error {
-	if slices.ContainsFunc(nodes, s.World.Up) {
+	if slices.ContainsFunc(nodes, s.world.Up) {
 		return nil
 	}
 	verb := "is"
@@ -114,7 +114,7 @@ func onEach(nodes []sim.NodeID, strike func(id sim.NodeID) (heal func())) (healA
 
 // up filters the nodes that are up.
 func (s *arena) up(nodes []sim.NodeID) []sim.NodeID {
-	return slices.DeleteFunc(slices.Clone(nodes), func(id sim.NodeID) bool { return !s.World.Up(id) })
+	return slices.DeleteFunc(slices.Clone(nodes), func(id sim.NodeID) bool { return !s.world.Up(id) })
 }
 
 // firstError is the first of several that is one.

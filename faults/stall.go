@@ -95,7 +95,7 @@ func someLines(lines []string) string {
 	return strings.Join(lines[:last], ", ") + " and " + lines[last]
 }
 
-func (f Stall) visit(v Fields) Fault {
+func (f Stall) visit(v fieldVisitor) Fault {
 	atomics := f.hasAtomics()
 	v.Target(&f.Target)
 	visitNames(v, "lines", &f.Lines)
@@ -160,7 +160,7 @@ func checkLines(lines []string) error {
 }
 
 func (f Stall) blocked(s *arena) error {
-	if nodes := f.Target.Known(); len(guestsAmong(s.World, nodes)) == 0 {
+	if nodes := f.Target.Known(); len(guestsAmong(s.world, nodes)) == 0 {
 		return reason{text: nodesText(nodes) + verb(f.Target, " is not a guest", " are not guests") + ", and only the goroutines of a guest can stall"}
 	}
 	return nil
@@ -169,10 +169,10 @@ func (f Stall) blocked(s *arena) error {
 func (f Stall) apply(s *arena) func() {
 	plain := f
 	plain.SkipAtomics = true // the other lines of a sample do not depend on it
-	sample := sim.Draw(s.World.Seed(), sim.Identity{Subject: sim.OfPlanner, Name: s.name + " " + plain.String(), K: 1})
+	sample := sim.Draw(s.world.Seed(), sim.Identity{Subject: sim.OfPlanner, Name: s.name + " " + plain.String(), K: 1})
 	rule := &guests.Stall{Lines: f.Lines, OneIn: f.OneIn, Sample: sample, By: f.By, Always: f.Always, Atomics: f.delaysAtomics(), Delayed: f.recorder(s)}
-	return onEach(guestsAmong(s.World, f.Target.Known()), func(id sim.NodeID) func() {
-		m := s.World.Internals().Guest(uint32(id))
+	return onEach(guestsAmong(s.world, f.Target.Known()), func(id sim.NodeID) func() {
+		m := s.world.Internals().Guest(uint32(id))
 		m.Stalls = append(slices.Clip(m.Stalls), rule)
 		return func() {
 			m.Stalls = slices.DeleteFunc(slices.Clone(m.Stalls), func(x *guests.Stall) bool { return x == rule })
@@ -186,7 +186,7 @@ func (f Stall) recorder(s *arena) func(line string) {
 	if s.hit() == nil {
 		return func(string) {}
 	}
-	effect, trace := s.effect, s.World.Trace()
+	effect, trace := s.effect, s.world.Trace()
 	struck := len(trace.Struck) - 1
 	return func(line string) {
 		i, known := slices.BinarySearch(effect.lines, line)
@@ -195,7 +195,7 @@ func (f Stall) recorder(s *arena) func(line string) {
 		}
 		effect.hit, effect.lines = true, slices.Insert(effect.lines, i, line)
 		if struck >= 0 && f.OneIn > 0 {
-			trace.Struck[struck].Words = Stall{Target: f.Target, Lines: effect.lines}.tellsIn(s.World)
+			trace.Struck[struck].Words = Stall{Target: f.Target, Lines: effect.lines}.tellsIn(s.world)
 		}
 	}
 }

@@ -12,7 +12,7 @@ type Storage struct {
 	File   string // with its part or without (of every part), or directory for the names; "": all
 }
 
-func (f *Storage) fields(v Fields) {
+func (f *Storage) fields(v fieldVisitor) {
 	v.Target(&f.Target)
 	v.Name("file", &f.File)
 }
@@ -36,11 +36,11 @@ func (f Storage) missed() string {
 func (f Storage) disturb(s *arena, rule sim.DiskRule) (end func()) {
 	rule.File, rule.Met, rule.Hit = f.File, s.met, s.hit()
 	return onEach(f.Target.Known(), func(id sim.NodeID) func() {
-		end := s.World.DisturbDisk(id, rule)
+		end := s.world.DisturbDisk(id, rule)
 		return func() {
 			end()
-			if s.World.Halted(id) {
-				s.World.Restart(id)
+			if s.world.Halted(id) {
+				s.world.Restart(id)
 			}
 		}
 	})

@@ -41,7 +41,7 @@ func (f Straggler) tells() string {
 	return fmt.Sprintf("the next %s %s%sis %s", what, ends("from ", f.From), ends("to ", f.To), fate)
 }
 
-func (f Straggler) visit(v Fields) Fault {
+func (f Straggler) visit(v fieldVisitor) Fault {
 	v.Name("type", &f.Type)
 	v.Nodes("from", &f.From)
 	v.Nodes("to", &f.To)
@@ -62,14 +62,14 @@ func (Straggler) otherwise(field string) string {
 }
 
 func (Straggler) blocked(s *arena) error {
-	if s.World.Net().FIFO {
+	if s.world.Net().FIFO {
 		return reason{text: "FIFO links keep their order"}
 	}
 	return nil
 }
 
 func (f Straggler) apply(s *arena) func() {
-	return s.World.Disturb(sim.LinkRule{
+	return s.world.Disturb(sim.LinkRule{
 		From: f.From, To: f.To, Type: f.Type, Hold: !f.Duplicate, Copies: f.Duplicate,
 		Limit: int(cmp.Or(f.Count, 1)), Met: s.met, Hit: s.hit(),
 	})

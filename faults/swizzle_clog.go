@@ -22,7 +22,7 @@ func (f SwizzleClog) tells() string {
 	return "messages to and from " + people(f.Target.Known()) + " are held, one server after another"
 }
 
-func (f SwizzleClog) visit(v Fields) Fault {
+func (f SwizzleClog) visit(v fieldVisitor) Fault {
 	v.Target(&f.Target)
 	v.Duration("step", &f.Step)
 	return f
@@ -46,7 +46,7 @@ func (f SwizzleClog) apply(s *arena) func() {
 	over, hit := false, s.hit()
 	at := sim.Time(0)
 	step := func(do func()) {
-		s.World.After(at, func(*sim.World) {
+		s.world.After(at, func(*sim.World) {
 			if !over {
 				do()
 			}

@@ -28,7 +28,7 @@ func (SyncFail) Kind() Kind       { return "sync_fail" }
 func (f SyncFail) String() string { return spell(f) }
 func (f SyncFail) tells() string  { return "syncs to " + f.disks() + " fail" }
 
-func (f SyncFail) visit(v Fields) Fault {
+func (f SyncFail) visit(v fieldVisitor) Fault {
 	v.Int("ppm", &f.PPM)
 	f.Storage.fields(v)
 	v.Word("keeps", &f.Keeps, Some)

@@ -53,7 +53,7 @@ func (in *Installed) Tally(drawn Model, busy func(at sim.Time) bool) []Tally {
 				in.count(&t, i, busy)
 			}
 		}
-		if t.Planned > 0 || drawn.generates(f, in.stage.World) {
+		if t.Planned > 0 || drawn.generates(f, in.stage.world) {
 			out = append(out, t)
 		}
 	}

@@ -65,7 +65,7 @@ func (f Terminate) tellsIn(w *sim.World) string {
 	return f.tellsOf(cmp.Or(strings.Join(signals, " and "), "SIGTERM"))
 }
 
-func (f Terminate) visit(v Fields) Fault {
+func (f Terminate) visit(v fieldVisitor) Fault {
 	v.Target(&f.Target)
 	v.Duration("grace", &f.Grace)
 	return f
@@ -93,7 +93,7 @@ func (f Terminate) apply(s *arena) func() {
 // terminate asks a process to end, and kills it after a grace period, or when heal is called. A Compose service
 // keeps its grace period, and starts again after it.
 func (s *arena) terminate(id sim.NodeID, grace time.Duration) (heal func()) {
-	w := s.World
+	w := s.world
 	stop, isService := stopOf(w, id)
 	if p, ok := w.Node(id).(guests.Process); !ok || !p.Terminate(stop.Signal) {
 		w.Terminate(id)

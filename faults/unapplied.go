@@ -5,35 +5,16 @@ import (
 	"slices"
 	"strings"
 
+	"distsim/internal/plan/planerr"
 	"distsim/internal/text/spelling"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 )
 
-// Unapplied is a part of a plan that a run has not been touched by, and why. Whoever
-// wrote the plan by hand wants to know: an experiment whose fault never struck shows
-// nothing. Of drawn faults some always find nobody.
-type Unapplied struct {
-	Key   string // of the plan: faults, overrides, workload or reseed
-	Index int    // in that list, from 0
-	What  string // the part, nearly as a plan spells it
-	Why   string
-}
-
-// String counts from 1, as people do: fault 2 (crash: {target: n1} at 100s): the run
-// was over at 6.3s.
-func (u Unapplied) String() string {
-	name := map[string]string{"faults": "fault", "overrides": "override", "workload": "operation"}[u.Key]
-	if name == "" {
-		return fmt.Sprintf("%s (%s): %s", u.Key, u.What, u.Why)
-	}
-	return fmt.Sprintf("%s %d (%s): %s", name, u.Index+1, u.What, u.Why)
-}
-
 // Unapplied lists the faults that never struck, and those whose message type or file
 // never came their way, in the order of the plan. It is for when the run is over.
-func (in *Installed) Unapplied() []Unapplied {
+func (in *Installed) Unapplied() []planerr.Unapplied {
 	why := make([]string, len(in.entries))
 	for i, e := range in.entries {
 		f, names := e.Fault.(naming)
@@ -41,7 +22,7 @@ func (in *Installed) Unapplied() []Unapplied {
 		case !in.struck[i]:
 			why[i] = in.waits(e)
 		case names && !*in.met[i] && f.missed() != "":
-			why[i] = f.missed() + alike(in.stage.World, e.Fault)
+			why[i] = f.missed() + alike(in.stage.world, e.Fault)
 		default:
 			why[i] = in.unusedLines(i)
 		}
@@ -49,10 +30,10 @@ func (in *Installed) Unapplied() []Unapplied {
 	for _, s := range in.skips {
 		why[s.Index] = s.Why
 	}
-	var out []Unapplied
+	var out []planerr.Unapplied
 	for i, e := range in.entries {
 		if why[i] != "" {
-			out = append(out, Unapplied{"faults", i, e.String(), why[i]})
+			out = append(out, planerr.Unapplied{Key: "faults", Index: i, What: e.String(), Why: why[i]})
 		}
 	}
 	return out
@@ -106,7 +87,7 @@ func lastOf(name string) string { return name[strings.LastIndexAny(name, "./")+1
 
 // waits says what a fault that has neither struck nor been skipped waited for.
 func (in *Installed) waits(e Entry) string {
-	w := in.stage.World
+	w := in.stage.world
 	switch {
 	case e.After.Subject != 0:
 		return "the event that it waits for did not occur in the fault phase" + inParts(w, e.After)
@@ -120,16 +101,16 @@ func (in *Installed) waits(e Entry) string {
 }
 
 // Unapplied lists the overrides that decided nothing.
-func (o *Overriding) Unapplied(w *sim.World) []Unapplied {
-	var out []Unapplied
+func (o *Overriding) Unapplied(w *sim.World) []planerr.Unapplied {
+	var out []planerr.Unapplied
 	for i, x := range o.list {
 		switch {
 		case o.used[i]:
 			continue
 		case o.misfit[i] != "":
-			out = append(out, Unapplied{"overrides", i, x.String(), o.misfit[i]})
+			out = append(out, planerr.Unapplied{Key: "overrides", Index: i, What: x.String(), Why: o.misfit[i]})
 		default:
-			out = append(out, Unapplied{"overrides", i, x.String(), "the run never made this decision" + inParts(w, x.ID) + o.drawnInstead(x.ID)})
+			out = append(out, planerr.Unapplied{Key: "overrides", Index: i, What: x.String(), Why: "the run never made this decision" + inParts(w, x.ID) + o.drawnInstead(x.ID)})
 		}
 	}
 	return out
@@ -148,7 +129,7 @@ func (o *Overriding) drawnInstead(id sim.Identity) string {
 }
 
 // Unapplied lists the operations that were not asked as listed.
-func (l *Workload) Unapplied(w *sim.World) []Unapplied {
+func (l *Workload) Unapplied(w *sim.World) []planerr.Unapplied {
 	if l == nil {
 		return nil
 	}
@@ -156,10 +137,10 @@ func (l *Workload) Unapplied(w *sim.World) []Unapplied {
 	for _, op := range w.History() {
 		asked[op.ID] = append(asked[op.ID], op.Input)
 	}
-	var out []Unapplied
+	var out []planerr.Unapplied
 	for i, c := range l.Calls {
 		if why := c.unapplied(w, asked[c.ID]); why != "" {
-			out = append(out, Unapplied{"workload", i, c.String(), why})
+			out = append(out, planerr.Unapplied{Key: "workload", Index: i, What: c.String(), Why: why})
 		}
 	}
 	return out
@@ -188,11 +169,11 @@ func (c Call) unapplied(w *sim.World, asked []any) string {
 }
 
 // Unapplied is the reseed, if it never came to that.
-func (r *Reseed) Unapplied(w *sim.World, came bool) []Unapplied {
+func (r *Reseed) Unapplied(w *sim.World, came bool) []planerr.Unapplied {
 	if r == nil || came {
 		return nil
 	}
-	return []Unapplied{{"reseed", 0, "after " + r.After.String(), "that event never occurred" + inParts(w, r.After)}}
+	return []planerr.Unapplied{{Key: "reseed", Index: 0, What: "after " + r.After.String(), Why: "that event never occurred" + inParts(w, r.After)}}
 }
 
 // inParts tells who left the part out of a name how the name is spelled here.

@@ -31,7 +31,7 @@ func (f Upgrade) tells() string {
 	return people(f.Target.Known()) + verb(f.Target, " is", " are") + " upgraded to " + f.To
 }
 
-func (f Upgrade) visit(v Fields) Fault {
+func (f Upgrade) visit(v fieldVisitor) Fault {
 	v.Target(&f.Target)
 	v.Name("to", &f.To)
 	return f
@@ -60,7 +60,7 @@ func (f Upgrade) fits(w *sim.World) error {
 
 // outdated lists the targets that run, or would run, another build.
 func (f Upgrade) outdated(s *arena) []sim.NodeID {
-	return slices.DeleteFunc(slices.Clone(f.Target.Known()), func(id sim.NodeID) bool { return s.World.Build(id) == f.To })
+	return slices.DeleteFunc(slices.Clone(f.Target.Known()), func(id sim.NodeID) bool { return s.world.Build(id) == f.To })
 }
 
 func (f Upgrade) blocked(s *arena) error {
@@ -72,7 +72,7 @@ func (f Upgrade) blocked(s *arena) error {
 
 func (f Upgrade) apply(s *arena) func() {
 	return onEach(f.outdated(s), func(id sim.NodeID) func() {
-		w := s.World
+		w := s.world
 		ours := w.Up(id) || w.Halted(id)
 		w.Upgrade(id, f.To)
 		return inTurn([]func(){s.terminate(id, 0), restartsIf(ours, s, id)})

@@ -19,17 +19,17 @@ func (Wipe) Kind() Kind       { return "wipe" }
 func (f Wipe) String() string { return spell(f) }
 func (f Wipe) tells() string  { return "the disk of " + people(f.Target.Known()) + " is erased" }
 
-func (f Wipe) visit(v Fields) Fault {
+func (f Wipe) visit(v fieldVisitor) Fault {
 	v.Target(&f.Target)
 	return f
 }
 
-func (f Wipe) validate() error       { return f.Target.required() }
+func (f Wipe) validate() error    { return f.Target.required() }
 func (Wipe) blocked(*arena) error { return nil }
 
 func (f Wipe) apply(s *arena) func() {
 	return onEach(f.Target.Known(), func(id sim.NodeID) func() {
-		w := s.World
+		w := s.world
 		ours := w.Up(id) || w.Halted(id)
 		w.Wipe(id)
 		return restartsIf(ours, s, id)

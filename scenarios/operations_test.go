@@ -9,6 +9,7 @@ import (
 	"distsim/faults"
 	"distsim/internal/dev/scenariotest"
 	"distsim/internal/dev/testlevel"
+	"distsim/internal/plan/planerr"
 	"distsim/internal/plan/planfile"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
@@ -108,7 +109,7 @@ func TestOperationsThatDoNotFitTheScenario(t *testing.T) {
 		{"3pc", "op: c1#1, transfer: {a1: -1, a9: 1}, at: 50ms", "workload 0 transfer a9", `there is no account "a9"; this bank has a1 … a6`},
 	} {
 		_, err := scenariotest.MustFind(t, All(), c.scenario).Run(listing(t, c.scenario, c.operation), Options{})
-		var place *faults.PlaceError
+		var place *planerr.PlaceError
 		if !errors.As(err, &place) || strings.Join(place.Path, " ") != c.place || !strings.Contains(err.Error(), c.want) {
 			t.Errorf("%s: %v, want %s at %s", c.scenario, err, c.want, c.place)
 		}

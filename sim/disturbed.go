@@ -13,11 +13,11 @@ type Corruptible interface {
 }
 
 // Sized is a message that says how many bytes it takes on a link of limited
-// bandwidth; one that does not takes DefaultSize.
+// bandwidth; one that does not takes defaultSize.
 type Sized interface{ Size() int }
 
-// DefaultSize is how many bytes a message takes that is not Sized.
-const DefaultSize = 64
+// defaultSize is how many bytes a message takes that is not Sized.
+const defaultSize = 64
 
 // harm is what the network has done to a message in flight.
 type harm uint8

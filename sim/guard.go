@@ -41,7 +41,7 @@ func (w *World) caught(over bool, r any) (returned bool) {
 	}
 	w.stopped = true
 	v := w.here(fmt.Sprint(r))
-	if p, ok := r.(*ProcPanic); ok {
+	if p, ok := r.(*procPanic); ok {
 		v.Detail, v.Stack = fmt.Sprint(p.Value), string(p.Stack)
 	}
 	w.violate(v)

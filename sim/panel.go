@@ -38,13 +38,13 @@ func (p *Panel) Invariants() []Invariant { return slices.Clone(p.rules) }
 
 // Report records a violation of a rule, unless v is nil. Only the first violation of each rule is kept.
 func (p *Panel) Report(rule int, v *Violation) {
-	if v != nil && !p.Violated(rule) {
+	if v != nil && !p.hasViolation(rule) {
 		p.found[rule], p.news = v, true
 	}
 }
 
-// Violated reports whether a rule has been violated, and so need not be judged again.
-func (p *Panel) Violated(rule int) bool { return p.found[rule] != nil }
+// hasViolation reports whether a rule has been violated, and so need not be judged again.
+func (p *Panel) hasViolation(rule int) bool { return p.found[rule] != nil }
 
 // panelRule is one rule as an Invariant.
 type panelRule struct {

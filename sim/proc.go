@@ -52,14 +52,14 @@ func Go(fn func(p *Proc)) func() Node {
 // NewProc is a Proc that runs fn when it is booted; for Env.Attach.
 func NewProc(fn func(p *Proc)) *Proc { return &Proc{fn: fn} }
 
-// ProcPanic is a panic of a Proc's code, with the stack it happened on.
-type ProcPanic struct {
+// procPanic is a panic of a Proc's code, with the stack it happened on.
+type procPanic struct {
 	Value any
 	Stack []byte
 }
 
-// Error makes an uncaught ProcPanic print what happened where.
-func (p *ProcPanic) Error() string { return fmt.Sprintf("%v\n%s", p.Value, p.Stack) }
+// Error makes an uncaught procPanic print what happened where.
+func (p *procPanic) Error() string { return fmt.Sprintf("%v\n%s", p.Value, p.Stack) }
 
 // killed unwinds a Proc that a fault has ended.
 type killed struct{}
@@ -137,7 +137,7 @@ func (p *Proc) body(yield func(struct{}) bool) {
 				p.w.exits()
 			}
 		case killed:
-		case *ProcPanic:
+		case *procPanic:
 			panic(r)
 		default:
 			switch {
@@ -145,7 +145,7 @@ func (p *Proc) body(yield func(struct{}) bool) {
 			case EndsTest(r):
 				panic(r)
 			default:
-				panic(&ProcPanic{r, debug.Stack()})
+				panic(&procPanic{r, debug.Stack()})
 			}
 		}
 	}()

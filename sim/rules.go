@@ -211,7 +211,7 @@ func (e *linkEffect) add(r *LinkRule) {
 // queue is how long a message waits for and takes on lines of limited bandwidth,
 // and whether it found room.
 func (e *linkEffect) queue(w *World, from, to *machine, m Message) (wait uint64, fits bool) {
-	bytes := DefaultSize
+	bytes := defaultSize
 	if s, ok := m.(Sized); ok {
 		bytes = max(0, s.Size())
 	}

@@ -47,7 +47,7 @@ func choose(calls *pile, opt *Options) (m *Model, hint string, err error) {
 
 // chooseObject decides among the models whose operations are single steps.
 func chooseObject(calls *pile, opt *Options) (m *Model, hint string, err error) {
-	for _, m := range []*Model{Mutex, Bank, IDs} {
+	for _, m := range []*Model{mutex, Bank, IDs} {
 		if calls.has(func(c *call) bool { return m.has(c.f) && !KV.has(c.f) }) {
 			return m, "", nil
 		}

@@ -26,7 +26,7 @@ type Model struct {
 
 // Models are those that can be inferred from a file. [Choose] also has the guarantees of services.
 func Models() []*Model {
-	return []*Model{Register, KV, Mutex, Bank, IDs, ListAppend, RWRegister, MultiRegister, Set, SetFull, Counter, Kafka, queue, dirtyRows, dirtyRead, monotonic}
+	return []*Model{Register, KV, mutex, Bank, IDs, ListAppend, RWRegister, MultiRegister, Set, SetFull, Counter, Kafka, queue, dirtyRows, dirtyRead, monotonic}
 }
 
 type (

@@ -235,7 +235,7 @@ func TestKeysAreRecognised(t *testing.T) {
 		"{:process 0, :type :invoke, :f :write, :value [1 2 3]}":     Register,
 		"{:process 0, :type :invoke, :f :read, :value nil}":          Register,
 		"{:process 0, :type :invoke, :f :read, :key 1, :value nil}":  KV,
-		"{:process 0, :type :invoke, :f :acquire, :value [1 nil]}":   Mutex,
+		"{:process 0, :type :invoke, :f :acquire, :value [1 nil]}":   mutex,
 		`{"process":0,"type":"invoke","f":"write","value":["x", 1]}`: KV,
 	} {
 		h, err := Read(strings.NewReader(text), Options{})

@@ -9,8 +9,8 @@ import (
 	"distsim/sim/history"
 )
 
-// Mutex is a lock without leases, or one for each key.
-var Mutex = &Model{
+// mutex is a lock without leases, or one for each key.
+var mutex = &Model{
 	Name:    "mutex",
 	Shows:   "acquire, release",
 	fs:      []string{"acquire", "release"},

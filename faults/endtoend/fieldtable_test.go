@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/plan/planerr"
 	"distsim/internal/plan/planfile"
 	"distsim/sim"
 )
@@ -59,8 +60,8 @@ func rangeOf(f faults.Fault, name string) string {
 
 // refused is what Check says of a fault with one field at a value, if it is about
 // that field.
-func refused(f faults.Fault, name string, v int64) *faults.FieldError {
-	var e *faults.FieldError
+func refused(f faults.Fault, name string, v int64) *planerr.FieldError {
+	var e *planerr.FieldError
 	if errors.As(faults.Check(faults.Visit(f, &setter{name: name, v: v})), &e) && e.Field == name {
 		return e
 	}

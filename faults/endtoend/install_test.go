@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/plan/planerr"
 	"distsim/sim"
 
 	"pgregory.net/rapid"
@@ -151,7 +152,7 @@ func TestInstallRefusesWhatDoesNotFit(t *testing.T) {
 	} {
 		club := newClub(3, sim.Config{})
 		_, err := faults.Install(club.world, []faults.Entry{at(faults.Pause{Target: faults.On(n(1))}), c.entry})
-		var entry *faults.EntryError
+		var entry *planerr.EntryError
 		if !errors.As(err, &entry) || entry.Index != 1 || !strings.Contains(err.Error(), c.want) {
 			t.Errorf("Install says %v, want fault 2 and %q", err, c.want)
 		}

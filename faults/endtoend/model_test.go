@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/plan/planerr"
 	"distsim/sim"
 
 	"pgregory.net/rapid"
@@ -196,7 +197,7 @@ func wantJudged(t *testing.T, m faults.Model, cases []judged) {
 			}
 			continue
 		}
-		var entry *faults.EntryError
+		var entry *planerr.EntryError
 		if !errors.As(err, &entry) || !strings.Contains(err.Error(), c.want) {
 			t.Errorf("%s: %v, want %q", c.name, err, c.want)
 		}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/plan/planerr"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
@@ -65,7 +66,7 @@ func TestOperationsThatClientsCannotReadHaveAPlace(t *testing.T) {
 		{append(ops.KV(), ops.Bank()...), "", ""},
 	} {
 		err := plan.CheckOperations(c.asks)
-		place, _ := err.(*faults.PlaceError)
+		place, _ := err.(*planerr.PlaceError)
 		if c.want == "" && err == nil {
 			continue
 		}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/plan/planerr"
 	"distsim/sim"
 
 	"pgregory.net/rapid"
@@ -53,7 +54,7 @@ func TestKindsAreKnownByName(t *testing.T) {
 		if !ok || f.Kind() != k {
 			t.Errorf("OfKind(%s) is %v, %v", k, f, ok)
 		}
-		var field *faults.FieldError
+		var field *planerr.FieldError
 		if err := faults.Check(f); err != nil && (!errors.As(err, &field) || field.Got != "" || field.Why != "") {
 			t.Errorf("the zero %s: %v; want which field is missing, or nothing if it needs none", k, err)
 		}

@@ -6,12 +6,13 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/plan/planerr"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 )
 
-func wantUnapplied(t *testing.T, got []faults.Unapplied, want ...string) {
+func wantUnapplied(t *testing.T, got []planerr.Unapplied, want ...string) {
 	t.Helper()
 	if len(got) != len(want) {
 		t.Fatalf("unapplied are %v, want %d: %q", got, len(want), want)
@@ -112,7 +113,7 @@ func TestNodesOfOverridesWorkloadAndReseedMustExist(t *testing.T) {
 		"":                         lost(n(1), sim.Client(7)),
 	} {
 		err := plan.CheckNodes(w, sim.Client(7))
-		place, _ := err.(*faults.PlaceError)
+		place, _ := err.(*planerr.PlaceError)
 		switch {
 		case want == "" && err != nil:
 			t.Errorf("a client that is added later: %v", err)

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/plan/planerr"
 	"distsim/sim"
 )
 
@@ -131,7 +132,7 @@ func from1s(f faults.Fault) faults.Entry {
 // between is a fault in force over an interval, or from its beginning on if it stays.
 func between(from, to sim.Time, f faults.Fault) faults.Entry {
 	e := faults.Entry{Fault: f, At: from, For: time.Duration(to - from)}
-	if place := (*faults.PlaceError)(nil); errors.As(e.Check(), &place) && place.Path[0] == "for" {
+	if place := (*planerr.PlaceError)(nil); errors.As(e.Check(), &place) && place.Path[0] == "for" {
 		e.For = 0
 	}
 	return e

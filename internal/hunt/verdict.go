@@ -133,8 +133,5 @@ func (s *Sweep) Reasons() (all []Reason) {
 	return all
 }
 
-// Violated reports whether some seed has a violation, if only an expected or a known one.
-func (s *Sweep) Violated() bool { return s.Failed || s.Expected || s.Known }
-
 // WhyEndedEarly is the reason EndedEarly in words.
 const WhyEndedEarly = "a known failure has ended every seed early, so no run was checked to its end; fix that failure, or keep some seeds from reaching it"

@@ -18,6 +18,7 @@ import (
 	"distsim/internal/kernel/display"
 	"distsim/internal/kernel/startup"
 	"distsim/internal/plan/matrix"
+	"distsim/internal/plan/planerr"
 	"distsim/sim"
 	"distsim/sim/history"
 )
@@ -91,7 +92,7 @@ type Facts struct {
 
 	// Unapplied lists the parts of the plan that the run was not touched by. Of faults that
 	// the seed drew some always find no target: they are only counted.
-	Unapplied      []faults.Unapplied
+	Unapplied      []planerr.Unapplied
 	DrawnUnapplied int
 	DrawnFaults    bool // from the seed, within the model
 
@@ -258,7 +259,7 @@ func (r *Result) Beginnings() []Begun {
 
 // unapplied lists what of the plan came to nothing.
 func (t *attempt) unapplied(r *Result) {
-	var list []faults.Unapplied
+	var list []planerr.Unapplied
 	if t.plan.Faults == nil {
 		r.DrawnUnapplied = t.installed.Idle()
 	} else {

@@ -137,7 +137,7 @@ func TestKeyedIdentitiesMakeShrinkingWork(t *testing.T) {
 		}
 		for _, p := range found {
 			removed, n := p.Faults, 0
-			removed, _ = ddmin.Least(removed, ddmin.LastToFirst, func() bool { return false }, func(rest []faults.Entry) bool {
+			removed, _ = ddmin.Least(removed, func() bool { return false }, func(rest []faults.Entry) bool {
 				n++
 				q := p
 				q.Faults = rest

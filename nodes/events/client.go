@@ -11,18 +11,19 @@ import (
 	"distsim/sim/history/ops"
 )
 
+const appendBatch = 3 // the most events in one append
+
 // Client is one user of the store. Half of the operations that it draws are appends: a third each
 // to any version, to a stream without events, and to the version that it saw last. The others
 // read a stream forwards or backwards, or all streams. With Updates it draws those instead.
 type Client struct {
 	Ops      int                       // how many operations it draws
 	Streams  int                       // among s1 … sStreams; 0: 1
-	Batch    int                       // the most events in one append; 0: 3
 	Updates  Updates                   // read a stream, then append to it; 0: draw operations of all kinds
 	Think    sim.Dist                  // pause before each operation
 	Workload *client.List[ops.EventOp] // instead of drawing; an append without data writes its name; nil: draw
-	Timeout  time.Duration             // of one attempt; 0: 300ms
-	Deadline time.Duration             // of one operation: no attempt begins later; 0: 3s
+	timeout  time.Duration             // of one attempt; 0: 300ms
+	deadline time.Duration             // of one operation: no attempt begins later; 0: 3s
 
 	versions map[string]int64 // by stream: the latest version that it has seen
 	next     int64            // the position after the latest event that it has read from all streams
@@ -36,7 +37,7 @@ func (c Client) Node() sim.Node { return sim.NewProc(c.run) }
 func (c Client) run(p *sim.Proc) {
 	c.versions = map[string]int64{}
 	s := Open(p)
-	s.Timeout, s.Deadline = cmp.Or(c.Timeout, s.Timeout), cmp.Or(c.Deadline, s.Deadline)
+	s.timeout, s.Deadline = cmp.Or(c.timeout, s.timeout), cmp.Or(c.deadline, s.Deadline)
 	w := client.Workload[ops.EventOp]{List: c.Workload, Ops: c.Ops, Think: c.Think, Draw: c.draw}
 	for id, op := range w.Operations(p) {
 		if answer, ok := s.Do(id, named(op, id)); ok {
@@ -53,7 +54,7 @@ func (c *Client) draw(p *sim.Proc) ops.EventOp {
 	stream := fmt.Sprintf("s%d", 1+p.Intn("stream", max(c.Streams, 1)))
 	if p.Intn("append", 2) == 0 {
 		expect := []ops.Expected{ops.AnyVersion, ops.NoStream, ops.Expected(c.versions[stream])}[p.Intn("expect", 3)]
-		data := make([]string, 1+p.Intn("batch", cmp.Or(c.Batch, 3)))
+		data := make([]string, 1+p.Intn("batch", appendBatch))
 		return ops.EventOp{Kind: ops.AppendEvents, Stream: stream, Expect: expect, Data: data}
 	}
 	limit := int64(p.Intn("limit", 5))

@@ -39,7 +39,7 @@ func sized(servers int, server func() sim.Node) func(w *sim.World) {
 			w.AddServer(server)
 		}
 		for range 3 {
-			w.AddClient(Client{Ops: 40, Streams: 2, Timeout: 100 * time.Millisecond, Deadline: 400 * time.Millisecond,
+			w.AddClient(Client{Ops: 40, Streams: 2, timeout: 100 * time.Millisecond, deadline: 400 * time.Millisecond,
 				Think: sim.Uniform(0, 100*time.Millisecond)}.Node)
 		}
 	}

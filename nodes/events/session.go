@@ -14,7 +14,7 @@ import (
 // sent again until it is answered or its deadline has passed. Then ok is false, and an append
 // may have taken effect or may yet.
 type Session struct {
-	Timeout  time.Duration // of one attempt, beside the wait of a ReadAll; Open sets 300ms
+	timeout  time.Duration // of one attempt, beside the wait of a ReadAll; Open sets 300ms
 	Deadline time.Duration // of one call: no attempt begins later; Open sets 3s
 
 	p       *sim.Proc
@@ -48,7 +48,7 @@ func (s *Session) ReadBack(stream string, from, limit int64) (answer ops.EventAn
 
 // ReadAll reads the events of all streams from a position on, at most limit; 0: all. If there is
 // none yet, the server waits for one, at most as long as wait says. The call takes at most
-// Deadline + Timeout + wait: one attempt may begin right before the deadline.
+// Deadline + timeout + wait: one attempt may begin right before the deadline.
 func (s *Session) ReadAll(from, limit int64, wait time.Duration) (answer ops.EventAnswer, ok bool) {
 	return s.Do(s.p.NextOp(), ops.EventOp{Kind: ops.ReadAll, From: from, Limit: limit, Wait: wait})
 }
@@ -61,7 +61,7 @@ func (s *Session) Do(id history.ID, op ops.EventOp) (answer ops.EventAnswer, ok 
 	asked := client.Begin(s.p, id, op, s.Deadline)
 	s.servers.Prefer(s.p.Via())
 	for asked.Next() {
-		reply, heard := sim.Call[*Reply](s.p, s.servers.Target, &Request{id, op}, s.Timeout+op.Wait)
+		reply, heard := sim.Call[*Reply](s.p, s.servers.Target, &Request{id, op}, s.timeout+op.Wait)
 		switch {
 		case !heard:
 			s.servers.Next()

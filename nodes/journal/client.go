@@ -10,13 +10,15 @@ import (
 	"distsim/sim/history/ops"
 )
 
+const operationDeadline = 3 * time.Second // no attempt of an operation begins later
+
+const attemptTimeout = 100 * time.Millisecond // for one request
+
 // Client appends records and reads them all, and records what it heard.
 type Client struct {
-	Ops      int           // how many operations it draws
-	Reads    int           // of ten; the others append
-	Think    sim.Dist      // pause before each
-	Timeout  time.Duration // of one attempt; 0: 100ms
-	Deadline time.Duration // of one operation: no attempt begins later; 0: 3s
+	Ops   int      // how many operations it draws
+	Reads int      // of ten; the others append
+	think sim.Dist // pause before each
 
 	// Workload is a plan's operations, ops.LogAppend and ops.LogRead, instead of drawing;
 	// nil: draw. A record that is left out is the operation's name.
@@ -27,7 +29,7 @@ type Client struct {
 func (c Client) Node() sim.Node { return sim.NewProc(c.run) }
 
 func (c Client) run(p *sim.Proc) {
-	w := client.Workload[ops.Operation]{List: c.Workload, Ops: c.Ops, Think: c.Think, Draw: c.draw}
+	w := client.Workload[ops.Operation]{List: c.Workload, Ops: c.Ops, Think: c.think, Draw: c.draw}
 	for id, op := range w.Operations(p) {
 		c.do(p, id, op)
 	}
@@ -46,9 +48,9 @@ func (c Client) do(p *sim.Proc, id history.ID, op ops.Operation) {
 		a.Record = cmp.Or(a.Record, id.String())
 		op, request = a, &Append{p.Process(), id.N, a.Record}
 	}
-	asked := client.Begin(p, id, op, cmp.Or(c.Deadline, 3*time.Second))
+	asked := client.Begin(p, id, op, operationDeadline)
 	for asked.Next() {
-		if r, ok := sim.Call[*Result](p, sim.Server(1), request, cmp.Or(c.Timeout, 100*time.Millisecond)); ok {
+		if r, ok := sim.Call[*Result](p, sim.Server(1), request, attemptTimeout); ok {
 			asked.OK(*r)
 		}
 	}

@@ -47,7 +47,7 @@ func world(server func() sim.Node) func(w *sim.World) {
 	return func(w *sim.World) {
 		w.AddServer(server)
 		for range 3 {
-			w.AddClient(Client{Ops: 8, Reads: 4, Think: sim.Uniform(0, 20*time.Millisecond)}.Node)
+			w.AddClient(Client{Ops: 8, Reads: 4, think: sim.Uniform(0, 20*time.Millisecond)}.Node)
 		}
 	}
 }

@@ -8,8 +8,8 @@ import (
 	"distsim/sim"
 )
 
-// SessionUser is a node that has a Session, as KeepsSessions sees it.
-type SessionUser interface {
+// sessionUser is a node that has a Session, as KeepsSessions sees it.
+type sessionUser interface {
 	SessionsLost() int // Session.Lost
 }
 
@@ -57,7 +57,7 @@ func (k *sessionsKept) check(w *sim.World, id sim.NodeID) error {
 		if leader, term := node.leader(); leader == 0 || *known != (reign{leader, term}) {
 			*known, k.settled = reign{leader, term}, w.Now()
 		}
-	case SessionUser:
+	case sessionUser:
 		before := k.lost.Of(id)
 		grown := node.SessionsLost() > *before
 		if *before = node.SessionsLost(); grown && w.Now()-k.settled >= sim.Time(k.after) {

@@ -40,7 +40,7 @@ func TestHealthyClientKeepsItsSession(t *testing.T) {
 		client := w.AddClient(Client{Config: cfg, Ops: 1000}.Node)
 		w.At(sim.Time(4*time.Second), c.fault)
 		w.RunUntil(sim.Time(8 * time.Second))
-		if lost := w.Node(client).(SessionUser).SessionsLost(); lost > 0 != c.lost || len(w.Violations()) > 0 != c.violated {
+		if lost := w.Node(client).(sessionUser).SessionsLost(); lost > 0 != c.lost || len(w.Violations()) > 0 != c.violated {
 			t.Errorf("%s: %d sessions lost, violations %v", name, lost, w.Violations())
 		}
 		w.Close()

@@ -21,7 +21,7 @@
 //
 // With Config.SnapshotEvery, a snapshot of the state machine takes the place of the log's beginning,
 // and followers that have fallen behind get it in pieces. By default there are none: the log grows for
-// ever, and after a restart the state machine applies it from the first entry, unless it is a Keeper,
+// ever, and after a restart the state machine applies it from the first entry, unless it is a keeper,
 // which has some of its state on disk. What owners can rely on with snapshots is said at Owner.
 //
 // A leader can hand over to another member (TransferTo).

@@ -111,7 +111,7 @@ func (n *Node) install(s *snapshot) {
 
 // tellRestored tells the owner that the state has jumped.
 func (n *Node) tellRestored() {
-	if o, wants := n.owner.(SnapshotOwner); wants {
+	if o, wants := n.owner.(snapshotOwner); wants {
 		o.Restored(n.applied)
 	}
 }

@@ -45,7 +45,7 @@ func (r *reads) underWay() Index {
 func (r *reads) drop() { r.joined, r.served = r.asked, r.asked }
 
 // Read asks for a moment at which the state machine holds all that anyone was
-// told before now. Only a leader can, for an owner that is a Reader: Readable
+// told before now. Only a leader can, for an owner that is a reader: Readable
 // tells when the moment has come, which may be before Read returns, and Deposed
 // that it will not come.
 func (n *Node) Read() (ok bool) {

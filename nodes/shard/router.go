@@ -30,9 +30,6 @@ func NewRouter(p *sim.Proc, cfg Config) *Router {
 	return r
 }
 
-// Map is the latest map that the router has heard of.
-func (r *Router) Map() *Map { return r.latest }
-
 // Find is the shard that holds a key, as far as the router knows.
 func (r *Router) Find(key string) Shard {
 	found := r.latest.Find(key)

@@ -20,7 +20,7 @@ type Client struct {
 	Think    sim.Dist      // pause before each
 	Timeout  time.Duration // of one attempt; 0: 1s
 	Deadline time.Duration // of one batch: no attempt begins later; 0: there is one attempt
-	Pause    time.Duration // before another attempt; 0: 20ms
+	pause    time.Duration // before another attempt; 0: 20ms
 	Apart    bool          // it asks one generator as long as that answers, instead of the next one each time
 	Skip     int           // so many servers before the first generator
 
@@ -37,7 +37,7 @@ func (c Client) Node() sim.Node { return sim.NewProc(c.run) }
 func (c Client) run(p *sim.Proc) {
 	c.Batch = cmp.Or(c.Batch, 1)
 	c.Timeout = cmp.Or(c.Timeout, time.Second)
-	c.Pause = cmp.Or(c.Pause, 20*time.Millisecond)
+	c.pause = cmp.Or(c.pause, 20*time.Millisecond)
 	c.servers = client.NewServers(p.Servers()[c.Skip:], p.ID().Ordinal())
 	w := client.Workload[ops.NextID]{List: c.Workload, Ops: c.Ops, Think: c.Think, Draw: c.next}
 	for id, op := range w.Operations(p) {
@@ -54,12 +54,12 @@ func (c *Client) next(*sim.Proc) ops.NextID { return ops.NextID{Count: c.Batch} 
 // do asks for one batch until it has it or is out of time. An attempt that was not answered
 // may have given out ids that nobody has heard of.
 func (c *Client) do(p *sim.Proc, id history.ID, n int) {
-	op := client.Begin(p, id, Ask{n}, c.Deadline-c.Pause)
+	op := client.Begin(p, id, Ask{n}, c.Deadline-c.pause)
 	c.servers.Prefer(p.Via())
 	for again := false; op.Next(); again = true {
 		if again {
 			c.servers.Next()
-			p.Sleep(c.Pause)
+			p.Sleep(c.pause)
 		}
 		reply, ok := sim.Call[*Reply](p, c.servers.Target, &Request{n}, c.Timeout)
 		switch {

@@ -26,8 +26,8 @@ const (
 // What the fields hold at most.
 const (
 	MaxMilli      Milli = 1<<milliBits - 1 // 69 years and 8 months
-	MaxDatacenter       = 1<<datacenterBits - 1
-	MaxWorker           = 1<<workerBits - 1
+	maxDatacenter       = 1<<datacenterBits - 1
+	maxWorker           = 1<<workerBits - 1
 	MaxSequence         = 1<<sequenceBits - 1
 
 	PerMilli = MaxSequence + 1 // ids of one generator in a millisecond
@@ -61,7 +61,7 @@ func (w Worker) String() string { return fmt.Sprintf("%d/%d", w.Datacenter, w.Nu
 
 // bits is the worker's part of its ids.
 func (w Worker) bits() ID {
-	if w.Datacenter > MaxDatacenter || w.Number > MaxWorker {
+	if w.Datacenter > maxDatacenter || w.Number > maxWorker {
 		panic(fmt.Sprintf("snowflake: invalid worker %v: both numbers must be below 32", w))
 	}
 	return ID(w.Datacenter)<<datacenterShift | ID(w.Number)<<workerShift
@@ -83,7 +83,7 @@ func (f Fields) Pack() ID {
 func (id ID) Decode() Fields {
 	return Fields{
 		Milli:    Milli(id >> milliShift),
-		Worker:   Worker{uint8(id >> datacenterShift & MaxDatacenter), uint8(id >> workerShift & MaxWorker)},
+		Worker:   Worker{uint8(id >> datacenterShift & maxDatacenter), uint8(id >> workerShift & maxWorker)},
 		Sequence: int(id & MaxSequence),
 	}
 }

@@ -120,7 +120,7 @@ func TestNothingBeyondTheMark(t *testing.T) {
 
 // What is asked for must make sense.
 func TestRequestsThatMakeNoSense(t *testing.T) {
-	s := newStage(t, Config{Most: 10})
+	s := newStage(t, Config{most: 10})
 	s.p.owner.acquired(someone, 0)
 	s.p.owner.extended(1000)
 	for n, want := range map[int]Status{-1: TooMany, 0: TooMany, 1: Issued, 10: Issued, 11: TooMany} {

@@ -27,7 +27,7 @@ type Lease struct {
 // Leased is a build function for a generator that leases a worker id; for World.AddServer,
 // after the servers of the service.
 func (c Config) Leased(l Lease) func() sim.Node {
-	l.Workers = cmp.Or(l.Workers, MaxWorker+1)
+	l.Workers = cmp.Or(l.Workers, maxWorker+1)
 	return func() sim.Node { return newServer(c, &leased{lease: l}) }
 }
 

@@ -17,9 +17,9 @@ type Config struct {
 	// holds if it does not. 0: 10ms.
 	Bound time.Duration
 
-	// LockWait is how long a vote may take beyond its way there and back, because it
+	// lockWait is how long a vote may take beyond its way there and back, because it
 	// waits for locks. 0: 20 times Bound.
-	LockWait time.Duration
+	lockWait time.Duration
 }
 
 func (c Config) withDefaults() Config {
@@ -32,8 +32,8 @@ func (c Config) withDefaults() Config {
 	if c.Bound == 0 {
 		c.Bound = 10 * time.Millisecond
 	}
-	if c.LockWait == 0 {
-		c.LockWait = 20 * c.Bound
+	if c.lockWait == 0 {
+		c.lockWait = 20 * c.Bound
 	}
 	return c
 }
@@ -54,7 +54,7 @@ var coordinator = sim.Server(1)
 func (c Config) roundTrip() time.Duration { return 2 * c.Bound }
 
 // voteDue is when all votes are in, after the questions have left.
-func (c Config) voteDue() time.Duration { return c.roundTrip() + c.LockWait }
+func (c Config) voteDue() time.Duration { return c.roundTrip() + c.lockWait }
 
 // decisionDue is when a participant that has been asked has heard what becomes of
 // that, at most: when all votes are in, and the time of one message.

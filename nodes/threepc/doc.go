@@ -38,7 +38,7 @@
 // and stays passive for ever. Links may reorder messages, but not lose them.
 //
 // What a participant locks and undoes is in package bank. A transaction that finds its
-// locks taken votes late; the coordinator gives up after Config.LockWait, and aborts at
+// locks taken votes late; the coordinator gives up after Config.lockWait, and aborts at
 // once a transaction that an older one has wounded, unless all of it has voted.
 //
 // Contents: messages.go what is said · config.go bounds, and who keeps which account ·

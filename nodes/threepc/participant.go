@@ -81,10 +81,6 @@ func (p *Participant) locked() string {
 	return bank.List(p.Held())
 }
 
-// Bank is the accounts, for tests and invariants that look behind the service; nil
-// when this machine has crashed before.
-func (p *Participant) Bank() *bank.Bank { return p.bank }
-
 // Held lists the locks.
 func (p *Participant) Held() []bank.Lock {
 	if p.bank == nil {

@@ -15,7 +15,7 @@ const millisecond = sim.Time(time.Millisecond)
 
 func n(i int) sim.NodeID { return sim.Server(i) }
 
-var testConfig = Config{Accounts: 3, Initial: 100, Bound: 10 * time.Millisecond, LockWait: 40 * time.Millisecond}
+var testConfig = Config{Accounts: 3, Initial: 100, Bound: 10 * time.Millisecond, lockWait: 40 * time.Millisecond}
 
 // town is a world whose machines can be looked at after they have crashed.
 type town struct {

@@ -43,11 +43,11 @@ type Config struct {
 	Batch       int
 	BatchWindow time.Duration
 
-	// TakeOver is how long a backup waits for a sign of life, and a coordinator for
+	// takeOver is how long a backup waits for a sign of life, and a coordinator for
 	// its backup, before it wants to go on alone; zero: 300ms … 600ms. Signs of life
-	// come every BeatEvery; 0: 50ms.
-	TakeOver  sim.Dist
-	BeatEvery time.Duration
+	// come every beatEvery; 0: 50ms.
+	takeOver  sim.Dist
+	beatEvery time.Duration
 }
 
 func (c Config) complete() Config {
@@ -58,9 +58,9 @@ func (c Config) complete() Config {
 	c.VoteRetries = cmp.Or(c.VoteRetries, 5)
 	c.Batch = max(c.Batch, 1)
 	c.BatchWindow = cmp.Or(c.BatchWindow, 2*time.Millisecond)
-	c.BeatEvery = cmp.Or(c.BeatEvery, 50*time.Millisecond)
-	if c.TakeOver == (sim.Dist{}) {
-		c.TakeOver = sim.Uniform(300*time.Millisecond, 600*time.Millisecond)
+	c.beatEvery = cmp.Or(c.beatEvery, 50*time.Millisecond)
+	if c.takeOver == (sim.Dist{}) {
+		c.takeOver = sim.Uniform(300*time.Millisecond, 600*time.Millisecond)
 	}
 	return c
 }

@@ -23,12 +23,12 @@ func TestTheZeroConfigIsComplete(t *testing.T) {
 		got := Config{Keeping: Keeping(keeping)}.complete()
 		if got.Coordinators != want || got.Accounts != 6 || got.Initial != 100 || got.Batch != 1 || got.VoteRetries != 5 ||
 			got.RetryEvery != 100*time.Millisecond || got.BatchWindow != 2*time.Millisecond ||
-			got.BeatEvery != 50*time.Millisecond || got.TakeOver != sim.Uniform(300*time.Millisecond, 600*time.Millisecond) {
+			got.beatEvery != 50*time.Millisecond || got.takeOver != sim.Uniform(300*time.Millisecond, 600*time.Millisecond) {
 			t.Errorf("keeping %d: %+v", keeping, got)
 		}
 	}
 	set := Config{Keeping: OnRaft, Coordinators: 5, Accounts: 2, Initial: 7, AskPeers: true, RetryEvery: 1, VoteRetries: 2,
-		Batch: 3, BatchWindow: 4, TakeOver: sim.Fixed(5), BeatEvery: 6}
+		Batch: 3, BatchWindow: 4, takeOver: sim.Fixed(5), beatEvery: 6}
 	if got := set.complete(); !reflect.DeepEqual(got, set) {
 		t.Errorf("what is set is changed to %+v", got)
 	}

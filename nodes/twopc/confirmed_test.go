@@ -15,7 +15,7 @@ import (
 func TestOnlyItsEpochConfirmsADecision(t *testing.T) {
 	w := sim.New(sim.Config{Net: sim.NetConfig{Latency: sim.Fixed(time.Millisecond)}})
 	t.Cleanup(w.Close)
-	cfg := Config{Keeping: WithBackup, TakeOver: sim.Fixed(time.Second)}
+	cfg := Config{Keeping: WithBackup, takeOver: sim.Fixed(time.Second)}
 	other, participant := &puppet{about: map[Tx]phase{}}, &puppet{about: map[Tx]phase{}}
 	w.AddServer(cfg.Coordinator)
 	w.AddServer(func() sim.Node { return other })
@@ -53,7 +53,7 @@ func TestWhatIsTakenOver(t *testing.T) {
 	t.Cleanup(w.Close)
 	owner := &puppet{about: map[Tx]phase{}}
 	w.AddServer(func() sim.Node { return owner })
-	w.AddServer(Config{Keeping: WithBackup, TakeOver: sim.Fixed(time.Hour), RetryEvery: time.Hour}.Coordinator)
+	w.AddServer(Config{Keeping: WithBackup, takeOver: sim.Fixed(time.Hour), RetryEvery: time.Hour}.Coordinator)
 	w.AddServer(func() sim.Node { return &puppet{about: map[Tx]phase{}} })
 	w.RunUntil(0)
 	from := func(epoch, first uint64, n int) *Replicate {
@@ -101,7 +101,7 @@ func TestAWaiverSurvivesACrash(t *testing.T) {
 	t.Cleanup(w.Close)
 	claimant, participant := &puppet{about: map[Tx]phase{}}, &puppet{about: map[Tx]phase{}}
 	w.AddServer(func() sim.Node { return claimant })
-	w.AddServer(Config{Keeping: WithBackup, TakeOver: sim.Fixed(time.Second)}.Coordinator)
+	w.AddServer(Config{Keeping: WithBackup, takeOver: sim.Fixed(time.Second)}.Coordinator)
 	w.AddServer(func() sim.Node { return participant })
 	w.RunUntil(sim.Time(100 * time.Millisecond))
 	claimant.env.Send(sim.Server(2), &Claim{Epoch: 5})

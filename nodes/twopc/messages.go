@@ -86,9 +86,9 @@ type Answer struct {
 type Verdict uint8
 
 const (
-	Uncertain     Verdict = iota // voted yes, and in doubt as well
-	KnowCommitted                // committed here
-	KnowAborted                  // aborted here, or not voted for, and now it never will be
+	uncertain     Verdict = iota // voted yes, and in doubt as well
+	knowCommitted                // committed here
+	knowAborted                  // aborted here, or not voted for, and now it never will be
 )
 
 // String names the verdict.

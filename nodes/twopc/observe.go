@@ -67,9 +67,9 @@ func (m *Ack) Says(hear func(Tx, State)) { hear(m.Tx, Committed) }
 // Says: what peers may build on.
 func (m *Answer) Says(hear func(Tx, State)) {
 	switch m.Verdict {
-	case KnowCommitted:
+	case knowCommitted:
 		hear(m.Tx, Committed)
-	case KnowAborted:
+	case knowAborted:
 		hear(m.Tx, Aborted)
 	}
 }

@@ -113,7 +113,7 @@ func (p *paired) handle(from sim.NodeID, m sim.Message) {
 // listen waits for the other.
 func (p *paired) listen() {
 	c := p.coordinator
-	c.env.Arm(silenceDue{}, c.env.Duration("take over", c.cfg.TakeOver))
+	c.env.Arm(silenceDue{}, c.env.Duration("take over", c.cfg.takeOver))
 }
 
 // begin is the begin of an epoch, alone.
@@ -149,7 +149,7 @@ func (p *paired) onBeatDue() {
 	c := p.coordinator
 	if c.active {
 		c.send(p.peer, &Beat{c.epoch})
-		c.env.Arm(beatDue{}, c.cfg.BeatEvery)
+		c.env.Arm(beatDue{}, c.cfg.beatEvery)
 	}
 }
 

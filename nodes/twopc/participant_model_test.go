@@ -84,7 +84,7 @@ func (p *puppet) Step(env *sim.Env, _ sim.NodeID, m sim.Message) {
 	case *Ack:
 		p.about[m.Tx] = committed
 	case *Answer:
-		p.about[m.Tx] = map[Verdict]phase{Uncertain: promised, KnowCommitted: committed, KnowAborted: refused}[m.Verdict]
+		p.about[m.Tx] = map[Verdict]phase{uncertain: promised, knowCommitted: committed, knowAborted: refused}[m.Verdict]
 	}
 	p.heard = append(p.heard, sim.Summary(m))
 }
@@ -164,12 +164,12 @@ func (x *exam) abort(t *rapid.T, tx Tx) {
 
 func (x *exam) inquire(tx Tx) {
 	x.puppet.env.Send(sim.Server(2), &Inquiry{tx})
-	answer := KnowAborted
+	answer := knowAborted
 	switch was := x.phase[tx]; was {
 	case promised:
-		answer = Uncertain
+		answer = uncertain
 	case committed:
-		answer = KnowCommitted
+		answer = knowCommitted
 	default:
 		if was == waits {
 			x.expect(fmt.Sprint((&Vote{Tx: tx}).Summary(), []int64(nil)))

@@ -128,15 +128,6 @@ func (s Records) WantTexts(texts ...string) {
 	wantEach(s.selected, texts, func(r sim.Record) string { return r.Text }, func(a, b string) bool { return a == b })
 }
 
-// Times returns the times of the records.
-func (s Records) Times() []sim.Time {
-	times := make([]sim.Time, len(s.list))
-	for i := range s.list {
-		times[i] = s.list[i].At
-	}
-	return times
-}
-
 // WantTimes fails the test unless the records have exactly these times, in order.
 func (s Records) WantTimes(times ...sim.Time) {
 	s.t.Helper()

@@ -129,7 +129,7 @@ func (o overlap) Check(_ *sim.World, id sim.NodeID) *sim.Violation {
 	return v.Titled("%v changes too many voters at once", id)
 }
 
-// These methods implement invariant.Joint and invariant.Configured.
+// These methods implement the interfaces joint and configured of package invariant.
 
 func (m *Mirror) Outgoing() []sim.NodeID { return m.inUse.Outgoing }
 func (m *Mirror) InUse() members.Config  { return m.inUse }

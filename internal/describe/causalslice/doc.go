@@ -42,7 +42,7 @@
 //     a copy of it, sent by the same step, did so elsewhere, or the sending step
 //     changed it at the sender and messages of the type do.
 //   - To a node on which a timer of the slice fired, since it was armed: of the
-//     types that push this timer back (sim.Pushed), but from no sender of which
+//     types that push this timer back (its method PushedBy), but from no sender of which
 //     one arrived in that time and did not. Of a timer that names no types: of
 //     those that change the fields its firing changed, from nodes of which
 //     nothing of the type arrived since. Of a client's timeout: its request and

@@ -47,6 +47,3 @@ func (t *Teller) Faults() []Fault {
 	}
 	return out
 }
-
-// Sides are the sides of the partition at a record, as in a Map.
-func (t *Teller) Sides(record uint64) [][]string { return t.linksAt(record).partition().Sides }

@@ -175,7 +175,7 @@ func (t *tester) least() (needed []cause, complete bool) {
 	if len(needed) < len(t.all) && (t.over() || !t.fails(needed)) {
 		needed = t.all
 	}
-	return ddmin.Least(needed, ddmin.FirstToLast, t.over, t.fails)
+	return ddmin.Least(needed, t.over, t.fails)
 }
 
 // withoutBystanders leaves out the clock faults of clients that have no part in a violation between other clients. The

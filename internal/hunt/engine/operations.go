@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"distsim/faults"
+	"distsim/internal/plan/planerr"
 	"distsim/sim/history/ops"
 )
 
@@ -23,7 +24,7 @@ func (s *Scenario) checkOperations(plan *faults.Plan, v Values) error {
 			if errors.As(err, &field) {
 				place = append(place, field.Field)
 			}
-			return &faults.PlaceError{Path: place, Err: err}
+			return &planerr.PlaceError{Path: place, Err: err}
 		}
 	}
 	return nil

@@ -5,12 +5,12 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"distsim/checker"
 	"distsim/faults"
 	"distsim/internal/describe/story"
 	"distsim/internal/evidence"
+	"distsim/internal/plan/planerr"
 	"distsim/internal/run"
 	"distsim/internal/self"
 	"distsim/sim"
@@ -236,7 +236,7 @@ type Unapplied struct {
 // String is all of it in one line.
 func (u Unapplied) String() string { return u.text }
 
-func unappliedOf(list []faults.Unapplied) []Unapplied {
+func unappliedOf(list []planerr.Unapplied) []Unapplied {
 	var out []Unapplied
 	for _, u := range list {
 		out = append(out, Unapplied{u.Key, u.Index + 1, u.What, u.Why, u.String()})
@@ -260,6 +260,3 @@ func noCoverage() run.Coverage {
 }
 
 func hex16(h uint64) string { return fmt.Sprintf("%016x", h) }
-
-// Duration is how long the run took in virtual time.
-func (r *Report) Duration() time.Duration { return time.Duration(r.VirtualNS) }

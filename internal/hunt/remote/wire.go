@@ -13,6 +13,7 @@ import (
 	"distsim/internal/doubt"
 	"distsim/internal/evidence"
 	"distsim/internal/explain/causes"
+	"distsim/internal/plan/planerr"
 	"distsim/internal/plan/planfile"
 	"distsim/internal/run"
 	"distsim/sim"
@@ -222,8 +223,8 @@ func (r *reply) result() (*run.Result, error) {
 // problemOf keeps the place in a plan that an error is about.
 func problemOf(err error) *problem {
 	p := &problem{Text: err.Error()}
-	var entry *faults.EntryError
-	var place *faults.PlaceError
+	var entry *planerr.EntryError
+	var place *planerr.PlaceError
 	var placed planfile.Placed
 	switch {
 	case errors.As(err, &entry):
@@ -241,5 +242,5 @@ func (p *problem) error() error {
 	if p.Path == nil {
 		return err
 	}
-	return &faults.PlaceError{Path: p.Path, Err: err}
+	return &planerr.PlaceError{Path: p.Path, Err: err}
 }

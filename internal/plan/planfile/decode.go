@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"distsim/faults"
+	"distsim/internal/plan/planerr"
 	"distsim/internal/semantics"
 	"distsim/internal/text/textfile"
 	"distsim/sim"
@@ -44,7 +45,7 @@ func DecodeNamed(name string, data []byte, asks func(scenario string) ops.Vocabu
 	}
 	if len(d.errs) == 0 {
 		if err := p.Check(); err != nil {
-			d.fail(root.reach(faults.PathOf("", err)...), "%v", err)
+			d.fail(root.reach(planerr.PathOf("", err)...), "%v", err)
 		}
 	}
 	return p, d.result()
@@ -142,7 +143,7 @@ func (d *decoder) unpinned(n *node, scenario string) *faults.Plan {
 	d.run(f, p)
 	f.done()
 	if err := p.Check(); err != nil && len(d.errs) == 0 {
-		d.fail(n.reach(faults.PathOf("", err)...), "%v", err)
+		d.fail(n.reach(planerr.PathOf("", err)...), "%v", err)
 	}
 	return p
 }

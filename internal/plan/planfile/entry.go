@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"distsim/faults"
+	"distsim/internal/plan/planerr"
 	"distsim/internal/text/spelling"
 	"distsim/sim"
 )
@@ -62,8 +63,8 @@ func (d *decoder) entry(n *node) faults.Entry {
 // failEntry reports what is wrong with an entry, where it says so. A field that is there
 // and is nothing, such as by: 0s, is not missing.
 func (d *decoder) failEntry(n *node, kind faults.Kind, err error) {
-	at := n.reach(faults.PathOf(kind, err)...)
-	var field *faults.FieldError
+	at := n.reach(planerr.PathOf(string(kind), err)...)
+	var field *planerr.FieldError
 	if errors.As(err, &field) && field.Why == "" && field.Got == "" && at.shape == scalar {
 		d.fail(at, "%s: %s is %s; write %s", kind, field.Field, cmp.Or(at.text, `""`), field.Want)
 		return

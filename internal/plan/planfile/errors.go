@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"strings"
 
-	"distsim/faults"
+	"distsim/internal/plan/planerr"
 	"distsim/internal/text/escape"
 )
 
@@ -52,8 +52,8 @@ type Placed interface {
 	PlanKeys() []string
 }
 
-// Blame gives an error about a place of a plan (*faults.PlaceError), such as a node that
-// the scenario does not have, about one of its faults (*faults.EntryError) or about one
+// Blame gives an error about a place of a plan (*planerr.PlaceError), such as a node that
+// the scenario does not have, about one of its faults (*planerr.EntryError) or about one
 // key (Placed), its place in the file that the plan was read from. Other errors are
 // returned as they are.
 func Blame(name string, data []byte, err error) error {
@@ -61,8 +61,8 @@ func Blame(name string, data []byte, err error) error {
 	if parseErr != nil || root == nil {
 		return err
 	}
-	var entry *faults.EntryError
-	var place *faults.PlaceError
+	var entry *planerr.EntryError
+	var place *planerr.PlaceError
 	var placed Placed
 	switch {
 	case errors.As(err, &entry):

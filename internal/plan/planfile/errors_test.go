@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/faults"
+	"distsim/internal/plan/planerr"
 )
 
 const head = "version: 1\nscenario: raft\nseed: 1\n"
@@ -219,7 +219,7 @@ func TestAllMistakesAreReportedAtOnceInOrder(t *testing.T) {
 
 func TestBlameFindsTheFault(t *testing.T) {
 	text := []byte(head + "faults:\n  - isolate: {target: n1}\n    at: 1s\n  - pause: {target: n9}\n    at: 2s\n")
-	cause := &faults.EntryError{Index: 1, Kind: "pause", Err: errors.New("there is no node n9")}
+	cause := &planerr.EntryError{Index: 1, Kind: "pause", Err: errors.New("there is no node n9")}
 	want := "p.yaml:7:5: pause: there is no node n9"
 	if got := Blame("p.yaml", text, cause); got.Error() != want {
 		t.Errorf("Blame gives %v, want %s", got, want)

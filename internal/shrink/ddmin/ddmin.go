@@ -29,18 +29,9 @@ func (l List) sweep(size int) (gained bool) {
 	return gained
 }
 
-// An Order says which elements Least tries to remove first.
-type Order bool
-
-// The orders of Least.
-const (
-	FirstToLast Order = true
-	LastToFirst Order = false
-)
-
-// Least halves a slice, and repeats single removals until none succeeds. complete is false if over has ended that.
+// Least halves a slice from its start, and repeats single removals until none succeeds. complete is false if over has ended that.
 // The slices that fails gets are never nil.
-func Least[T any](list []T, order Order, over func() bool, fails func(rest []T) bool) (_ []T, complete bool) {
+func Least[T any](list []T, over func() bool, fails func(rest []T) bool) (_ []T, complete bool) {
 	complete = true
 	l := List{Len: func() int { return len(list) }}
 	l.Over = func() bool {
@@ -48,9 +39,7 @@ func Least[T any](list []T, order Order, over func() bool, fails func(rest []T) 
 		return !complete
 	}
 	l.Remove = func(from, to int) bool {
-		if order == FirstToLast {
-			from, to = len(list)-to, len(list)-from
-		}
+		from, to = len(list)-to, len(list)-from
 		rest := slices.Delete(slices.Clone(list), from, to)
 		if !fails(rest) {
 			return false

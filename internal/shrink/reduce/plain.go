@@ -271,7 +271,7 @@ func (x *simplifier) reduce(budget uint64) {
 func (x *simplifier) fewerFaults(budget uint64) {
 	over := x.until(budget)
 	remove := func(plan faults.Plan) {
-		ddmin.Least(plan.Faults, ddmin.FirstToLast, over, func(rest []faults.Entry) bool {
+		ddmin.Least(plan.Faults, over, func(rest []faults.Entry) bool {
 			plan.Faults = rest
 			f, fails := x.confirmed(plan)
 			if fails {

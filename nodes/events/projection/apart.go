@@ -24,10 +24,10 @@ func (p Part) String() string { return partNames[p] }
 
 // Apart is a Totals that stores its checkpoint apart from the effect, and one of them only now and
 // then, as consumers with automatic commits do. If a crash comes first, events count twice
-// (Late: Checkpoint), or never (Late: Effect).
+// (if Checkpoint is late), or never (if Effect is).
 type Apart struct {
-	Late  Part
-	Every time.Duration // how often the late part is stored
+	late  Part
+	every time.Duration // how often the late part is stored
 
 	sums
 	env         *sim.Env
@@ -40,7 +40,7 @@ type Apart struct {
 
 // NewApart is the build function of an Apart; for Process.Model.
 func NewApart(c Change, late Part, every time.Duration) func() Model {
-	return func() Model { return &Apart{Late: late, Every: every, sums: newSums(c)} }
+	return func() Model { return &Apart{late: late, every: every, sums: newSums(c)} }
 }
 
 // Open reads the model from two files, whose names begin with the one given.
@@ -67,12 +67,12 @@ func (a *Apart) Apply(events []ops.Event) {
 	now := a.env.Elapsed()
 	both := now >= a.due
 	if both {
-		a.due = now + a.Every
+		a.due = now + a.every
 	}
-	if both || a.Late != Effect {
+	if both || a.late != Effect {
 		a.saveEffect()
 	}
-	if both || a.Late != Checkpoint {
+	if both || a.late != Checkpoint {
 		a.saveCheckpoint()
 	}
 }

@@ -1,13 +1,14 @@
 package projection
 
 import (
-	"cmp"
 	"time"
 
 	"distsim/nodes/events"
 	"distsim/sim"
 	"distsim/sim/history/ops"
 )
+
+const readBatch = 10 // the most events in one read
 
 // Model is a read model that a Process feeds.
 type Model interface {
@@ -27,7 +28,6 @@ type Model interface {
 // the model's checkpoint is.
 type Process struct {
 	Model   func() Model
-	Batch   int64         // the most events in one read; 0: 10
 	Until   time.Duration // it ends when there are no new events, but not before; 0: never
 	Rebuild time.Duration // when a second model is begun from the first event; 0: never
 	Opened  func(name string, m Model)
@@ -35,8 +35,8 @@ type Process struct {
 
 // The names of the running model and of the one that replaces it.
 const (
-	First   = "totals"
-	Rebuilt = "totals-2"
+	first   = "totals"
+	rebuilt = "totals-2"
 )
 
 // wait is how long a read waits for an event.
@@ -74,9 +74,9 @@ func checkpoint(m Model) int64 {
 
 func (c *process) run(p *sim.Proc) {
 	s := events.Open(p)
-	for c.running = c.cfg.open(p, First); c.running != nil; {
+	for c.running = c.cfg.open(p, first); c.running != nil; {
 		if c.rebuilt == nil && c.cfg.Rebuild > 0 && p.Elapsed() >= c.cfg.Rebuild {
-			c.rebuilt = c.cfg.open(p, Rebuilt)
+			c.rebuilt = c.cfg.open(p, rebuilt)
 		}
 		if c.rebuilt != nil && c.rebuilt != c.running {
 			c.cfg.follow(s, c.rebuilt, 0)
@@ -107,7 +107,7 @@ func (c Process) open(p *sim.Proc, name string) Model {
 // follow applies the next events. It reports whether the store has answered that there are none.
 func (c Process) follow(s *events.Session, m Model, wait time.Duration) (idle bool) {
 	durable := m.written()
-	answer, ok := s.ReadAll(m.Next(), cmp.Or(c.Batch, 10), wait)
+	answer, ok := s.ReadAll(m.Next(), readBatch, wait)
 	if ok {
 		durable() // the request left after the sync
 	}

@@ -38,7 +38,7 @@ func projecting(model func() Model, seen func(w *sim.World, models map[string]Mo
 		if seen != nil {
 			seen(w, models)
 		}
-		for _, name := range []string{First, Rebuilt} {
+		for _, name := range []string{first, rebuilt} {
 			if m := models[name]; m != nil && !maps.Equal(m.Totals(), once(w, m.Next())) {
 				return fmt.Errorf("%s counts %v up to position %d", name, m.Totals(), m.Next()-1)
 			}
@@ -78,7 +78,7 @@ func TestEachEventCountsOnce(t *testing.T) {
 	cfg, build := projecting(New(each), func(w *sim.World, models map[string]Model) {
 		crashes += int(w.Incarnation(sim.Client(3))) - 1
 		replaced += w.Reached()["read model replaced"]
-		counted += len(models[First].Totals())
+		counted += len(models[first].Totals())
 	})
 	simtest.Run(t, cfg, func(_ *testing.T, w *sim.World) { build(w) })
 	t.Logf("%d events, %d crashes of the process, %d models replaced", counted, crashes, replaced)

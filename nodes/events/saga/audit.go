@@ -41,12 +41,12 @@ func Audit(all []ops.Event, steps []Step) (r Report) {
 // unsettled says what is wrong with an order, "" if nothing is.
 func unsettled(order string, latest map[string]string, steps []Step) string {
 	state := latest[order]
-	taken := func(s Step) bool { return latest[s.Stream+" "+order] == s.Taken }
+	taken := func(s Step) bool { return latest[s.stream+" "+order] == s.taken }
 	switch s, found := safety.Unsettled(state == confirmed, steps, taken); {
 	case found && state == confirmed:
-		return fmt.Sprintf("%s is confirmed, but not %s", order, s.Taken)
+		return fmt.Sprintf("%s is confirmed, but not %s", order, s.taken)
 	case found:
-		return fmt.Sprintf("%s is %s, but is still %s", order, state, s.Taken)
+		return fmt.Sprintf("%s is %s, but is still %s", order, state, s.taken)
 	case state == placed:
 		return fmt.Sprintf("%s is neither confirmed nor cancelled", order)
 	}

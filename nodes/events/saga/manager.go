@@ -91,7 +91,7 @@ func (w *work) take(order string) (end string, ok bool) {
 		if !ok {
 			return "", false
 		}
-		if word != s.Taken {
+		if word != s.taken {
 			return cancelled, true
 		}
 	}

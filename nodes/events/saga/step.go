@@ -10,9 +10,9 @@ import (
 // Step is a local transaction of a saga. Its stream has an event for each time that it was taken,
 // undone or refused: a word, and the order.
 type Step struct {
-	Stream                 string
-	Taken, Undone, Refused string // the words
-	Limit                  int    // how many orders can have taken it, and not undone it, at once
+	stream                 string
+	taken, undone, refused string // the words
+	limit                  int    // how many orders can have taken it, and not undone it, at once
 }
 
 // Payment charges an order, if no more than limit orders are charged. Its compensation is a refund.
@@ -33,9 +33,9 @@ func (s Step) fold(l ledger, data string) ledger {
 	maps.Copy(next.word, l.word)
 	next.word[order] = word
 	switch word {
-	case s.Taken:
+	case s.taken:
 		next.taken++
-	case s.Undone:
+	case s.undone:
 		next.taken--
 	}
 	return next
@@ -48,10 +48,10 @@ func (s Step) take(order string) func(ledger) []string {
 		switch {
 		case l.word[order] != "":
 			return nil
-		case l.taken >= s.Limit:
-			return []string{s.Refused + " " + order}
+		case l.taken >= s.limit:
+			return []string{s.refused + " " + order}
 		default:
-			return []string{s.Taken + " " + order}
+			return []string{s.taken + " " + order}
 		}
 	}
 }
@@ -60,10 +60,10 @@ func (s Step) take(order string) func(ledger) []string {
 func (s Step) undo(order string) func(ledger) []string {
 	return func(l ledger) []string {
 		switch l.word[order] {
-		case s.Taken:
-			return []string{s.Undone + " " + order}
+		case s.taken:
+			return []string{s.undone + " " + order}
 		case "":
-			return []string{s.Refused + " " + order}
+			return []string{s.refused + " " + order}
 		default:
 			return nil
 		}
@@ -77,7 +77,7 @@ type participant struct {
 }
 
 func newParticipant(s Step) *participant {
-	return &participant{s, events.Aggregate[ledger]{Stream: s.Stream, Fold: s.fold}}
+	return &participant{s, events.Aggregate[ledger]{Stream: s.stream, Fold: s.fold}}
 }
 
 // do executes a command for an order. The result is the latest word about it; it is not ok if the

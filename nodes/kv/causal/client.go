@@ -11,6 +11,8 @@ import (
 	"distsim/sim/history/ops"
 )
 
+const attemptTimeout = 200 * time.Millisecond // for one request
+
 // Client is one user of the store. It talks to its own replica, c1 to n1 and so on, and moves on
 // to the next when that one is silent or refuses. Its answers are ops.Result.
 type Client struct {
@@ -19,7 +21,6 @@ type Client struct {
 	Mix      kv.Mix               // of gets, puts and deletes; zero: half get, half put
 	Think    sim.Dist             // pause before each operation
 	Workload *client.List[ops.Op] // instead of drawing; a put without a value writes its name; nil: draw
-	Timeout  time.Duration        // of one attempt; 0: 200ms
 	Deadline time.Duration        // of one operation: no attempt begins later; 0: 3s
 
 	servers *client.Servers
@@ -46,7 +47,7 @@ func (c *Client) do(p *sim.Proc, id history.ID, op ops.Op) {
 	c.servers.Prefer(p.Via())
 	for asked.Next() {
 		request := &Request{id, c.seen, stamp, op}
-		reply, ok := sim.Call[*Reply](p, c.servers.Target, request, cmp.Or(c.Timeout, 200*time.Millisecond))
+		reply, ok := sim.Call[*Reply](p, c.servers.Target, request, attemptTimeout)
 		switch {
 		case !ok:
 			c.failOver(asked, request, "no answer in time")

@@ -15,7 +15,7 @@ import (
 type Config struct {
 	Apply    Apply
 	Exchange time.Duration // how often a replica compares its vector with another; 0: 100ms
-	Wait     time.Duration // how long a request waits for what its client has seen; 0: 50ms
+	wait     time.Duration // how long a request waits for what its client has seen; 0: 50ms
 }
 
 const defaultExchange = 100 * time.Millisecond
@@ -55,7 +55,7 @@ type waiting struct {
 
 // Server is the build function of a replica; for World.AddServer.
 func (c Config) Server() sim.Node {
-	c.Exchange, c.Wait = cmp.Or(c.Exchange, defaultExchange), cmp.Or(c.Wait, 50*time.Millisecond)
+	c.Exchange, c.wait = cmp.Or(c.Exchange, defaultExchange), cmp.Or(c.wait, 50*time.Millisecond)
 	return &Server{cfg: c, updates: map[sim.NodeID][]*Update{}, data: map[string]*Update{}, latest: map[int]int{}}
 }
 
@@ -108,7 +108,7 @@ func (s *Server) onRequest(m *Request) {
 	s.env.Reached("replica behind its client")
 	s.drop(m.ID.Client)
 	s.waiting = append(s.waiting, w)
-	s.env.Arm(overdue{m.ID.Client}, s.cfg.Wait)
+	s.env.Arm(overdue{m.ID.Client}, s.cfg.wait)
 }
 
 // drop takes a client's request out of those that wait. It has no other: a second one repeats the

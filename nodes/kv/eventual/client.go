@@ -10,6 +10,8 @@ import (
 	"distsim/sim/history/ops"
 )
 
+const attemptTimeout = 300 * time.Millisecond // for one request
+
 // Client is one user of the store. It begins at a replica of its own, c1 at n1, and moves on
 // to the next one when that is silent. It asks one operation after another, each until it is
 // answered or its deadline has passed, and records what it heard.
@@ -22,7 +24,6 @@ type Client struct {
 	Think    sim.Dist      // pause before each operation
 	Home     sim.NodeID    // the replica that it begins at; 0: by its own number
 	Pinned   bool          // it stays at that replica, however silent
-	Timeout  time.Duration // of one attempt; 0: 300ms
 	Deadline time.Duration // of one operation: no attempt begins later; 0: 3s
 
 	// Draw makes up operations in the place of Keys and Mix; nil: gets, puts and deletes.
@@ -102,7 +103,7 @@ func (u *user) do(id history.ID, op ops.Operation) {
 	u.servers.Prefer(u.Via())
 	for asked.Next() {
 		sent := request // messages are frozen
-		r, ok := sim.Call[*Reply](u.Proc, u.servers.Target, &sent, cmp.Or(u.Timeout, 300*time.Millisecond))
+		r, ok := sim.Call[*Reply](u.Proc, u.servers.Target, &sent, attemptTimeout)
 		switch {
 		case !ok && !u.Pinned:
 			u.servers.Next()

@@ -27,7 +27,7 @@ type Config struct {
 	NoReadRepair bool          // replicas that answer a get with old values keep them
 
 	Patience time.Duration // Sloppy: how long a server may be silent before another stands in; 0: 50ms
-	Timeout  time.Duration // after which a coordinator gives a request up; 0: 300ms
+	timeout  time.Duration // after which a coordinator gives a request up; 0: 300ms
 }
 
 // complete fills in the defaults for a number of servers.
@@ -37,7 +37,7 @@ func (c Config) complete(servers int) Config {
 	c.W = min(cmp.Or(c.W, c.N/2+1), c.N)
 	c.AntiEntropy = cmp.Or(c.AntiEntropy, 200*time.Millisecond)
 	c.Patience = cmp.Or(c.Patience, 50*time.Millisecond)
-	c.Timeout = cmp.Or(c.Timeout, 300*time.Millisecond)
+	c.timeout = cmp.Or(c.timeout, 300*time.Millisecond)
 	if c.Resolve == nil {
 		c.Resolve = Wall{}
 	}

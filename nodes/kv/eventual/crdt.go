@@ -91,16 +91,6 @@ func Counters(keys int) func(p *sim.Proc) ops.Operation {
 	}
 }
 
-// Sets draws operations on sets k1 … kKeys of items x1 … xItems; for Client.Draw.
-func Sets(keys, items int) func(p *sim.Proc) ops.Operation {
-	return collections(keys, items, ops.Insert, ops.Members)
-}
-
-// Maps draws operations on maps k1 … kKeys of registers x1 … xItems; for Client.Draw.
-func Maps(keys, items int) func(p *sim.Proc) ops.Operation {
-	return collections(keys, items, ops.Assign, ops.Lookup)
-}
-
 // collections draws as many writes as reads, and half as many removes.
 func collections(keys, items int, write, read ops.CRDTKind) func(p *sim.Proc) ops.Operation {
 	return func(p *sim.Proc) ops.Operation {

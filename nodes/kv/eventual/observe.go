@@ -20,14 +20,6 @@ func (s *Server) Rows() (rows []Row) {
 	return rows
 }
 
-// Digest is a sum over Rows: two homes of the same keys have the same one once they agree.
-func (s *Server) Digest() (sum uint64) {
-	for _, h := range s.own().all() {
-		sum += h.hash
-	}
-	return sum
-}
-
 // Converged says which two running servers differ, and in which row, or nil if every key is
 // the same at all of its homes.
 func Converged(w *sim.World) error { return converged(w, false) }

@@ -47,13 +47,3 @@ func (c Context) and(x Cell) Context {
 
 // Resolvers lists the ways to resolve conflicts between puts. CRDTs has none to resolve.
 func Resolvers() []Resolver { return []Resolver{Wall{}, Hybrid{}, Siblings{}} }
-
-// ParseResolver finds one of Resolvers, or CRDTs, by its name.
-func ParseResolver(s string) (Resolver, bool) {
-	for _, r := range append(Resolvers(), CRDTs{}) {
-		if r.String() == s {
-			return r, true
-		}
-	}
-	return nil, false
-}

@@ -89,7 +89,7 @@ func (s *Server) ask(r *round, at, home sim.NodeID) {
 
 // wait sets the time for stand-ins while there are any, or for giving up.
 func (s *Server) wait(r *round) {
-	left := r.began + s.cfg.Timeout - s.env.Elapsed()
+	left := r.began + s.cfg.timeout - s.env.Elapsed()
 	if len(r.spare) > 0 {
 		left = min(left, s.cfg.Patience)
 	}
@@ -102,7 +102,7 @@ func (s *Server) onOverdue(id RoundID) {
 	if r == nil {
 		return
 	}
-	if s.env.Elapsed() >= r.began+s.cfg.Timeout {
+	if s.env.Elapsed() >= r.began+s.cfg.timeout {
 		s.end(r)
 		return
 	}

@@ -12,6 +12,8 @@ import (
 	"distsim/sim/history/ops"
 )
 
+const attemptTimeout = 200 * time.Millisecond // for one request
+
 // Client is one user of the store. It talks to its own replica, c1 to n1 and so on, and moves on
 // to the next when that one is silent or refuses. Its answers are ops.Versions to a get and
 // ops.Result to a write.
@@ -21,7 +23,6 @@ type Client struct {
 	Mix      kv.Mix               // of gets, puts and deletes; zero: half get, half put
 	Think    sim.Dist             // pause before each operation
 	Workload *client.List[ops.Op] // instead of drawing; a put without a value writes its name; nil: draw
-	Timeout  time.Duration        // of one attempt; 0: 200ms
 	Deadline time.Duration        // of one operation: no attempt begins later; 0: 3s
 
 	// Newest: a get returns only the newest version, as ops.Result.
@@ -55,7 +56,7 @@ func (c *Client) do(p *sim.Proc, id history.ID, op ops.Op) {
 	asked := client.Begin(p, id, op, cmp.Or(c.Deadline, 3*time.Second))
 	c.servers.Prefer(p.Via())
 	for asked.Next() {
-		reply, ok := sim.Call[*Reply](p, c.servers.Target, &Request{id, c.seen, op}, cmp.Or(c.Timeout, 200*time.Millisecond))
+		reply, ok := sim.Call[*Reply](p, c.servers.Target, &Request{id, c.seen, op}, attemptTimeout)
 		if ok && !reply.Refused {
 			c.seen = reply.At
 			asked.OK(c.answer(op, reply))

@@ -73,10 +73,10 @@ type Owner struct {
 	Session uint64 // tells the client's incarnations and sessions apart
 }
 
-// Resource is a server that holders write to. It tells of each write that it has
+// fencedResource is a server that holders write to. It tells of each write that it has
 // accepted, in the order in which it has: first those that it found on its disk when it
 // started. A write that is sent again, and not carried out again, is told of once.
-type Resource interface {
+type fencedResource interface {
 	Accepted() uint64 // in this incarnation
 	Acceptance(i uint64) Acceptance
 }

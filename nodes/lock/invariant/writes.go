@@ -52,7 +52,7 @@ func (s *staleWrite) Name() string { return s.name }
 
 // Check judges what the resource has accepted in the event.
 func (s *staleWrite) Check(w *sim.World, id sim.NodeID) *sim.Violation {
-	node, ok := w.Node(id).(Resource)
+	node, ok := w.Node(id).(fencedResource)
 	if !ok {
 		return nil
 	}

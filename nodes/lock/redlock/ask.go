@@ -35,9 +35,9 @@ func (u *user) ask(until time.Duration, question func(Head) command) (v votes) {
 
 func (v *votes) count(o Outcome) {
 	switch o {
-	case Done:
+	case done:
 		v.done++
-	case Refused:
+	case refused:
 		v.refused++
 	}
 }

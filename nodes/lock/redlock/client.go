@@ -116,7 +116,7 @@ func (u *user) acquire(op ops.Lock) bool {
 		if op.Kind == ops.Try {
 			return false
 		}
-		u.Sleep(u.Duration("retry", u.Config.Retry))
+		u.Sleep(u.Duration("retry", u.Config.retry))
 		if u.Elapsed()-begun >= op.Wait {
 			return false
 		}
@@ -130,7 +130,7 @@ func (u *user) attempt(lock string) bool {
 	u.attempts++
 	u.lease = lease{lock: lock, value: Value(u.Uint64("value"))}
 	start := u.Elapsed()
-	set := u.ask(start+u.Config.Timeout, func(h Head) command { return &Set{h, u.Config.TTL} })
+	set := u.ask(start+u.Config.timeout, func(h Head) command { return &Set{h, u.Config.TTL} })
 	if u.valid(set, start) {
 		return true
 	}
@@ -169,7 +169,7 @@ func (u *user) sleepUntil(at time.Duration) { u.Sleep(at - u.Elapsed()) }
 // While it asks the client is still inside, so it does not wait beyond the validity.
 func (u *user) extend() {
 	start := u.Elapsed()
-	extended := u.ask(min(start+u.Config.Timeout, u.lease.until), func(h Head) command { return &Extend{h, u.Config.TTL} })
+	extended := u.ask(min(start+u.Config.timeout, u.lease.until), func(h Head) command { return &Extend{h, u.Config.TTL} })
 	u.valid(extended, start)
 }
 
@@ -180,7 +180,7 @@ func (u *user) giveBack(id history.ID, lock string) {
 	u.lease.lock = lock
 	delete(u.held, lock)
 	releasing := u.Invoke(id, ops.Lock{Kind: ops.Release, Name: lock})
-	deleted := u.ask(u.Elapsed()+u.Config.Timeout, func(h Head) command { return &Delete{h} })
+	deleted := u.ask(u.Elapsed()+u.Config.timeout, func(h Head) command { return &Delete{h} })
 	u.lease = lease{}
 	switch {
 	case deleted.done >= u.Config.majority():

@@ -108,7 +108,7 @@ func TestMajorityOfNodesIsNeeded(t *testing.T) {
 // and what it has set is removed.
 func TestLateMajorityIsNone(t *testing.T) {
 	cfg := testConfig
-	cfg.TTL, cfg.Timeout = 10*ms, 20*ms // as nobody should
+	cfg.TTL, cfg.timeout = 10*ms, 20*ms // as nobody should
 	w := newTown(1, sim.NetConfig{Latency: sim.Fixed(4 * ms)}, cfg)
 	defer w.Close()
 	w.AddClient(Client{Config: cfg, Ops: 1, Wait: 50 * ms}.Node)
@@ -167,7 +167,7 @@ func TestExtension(t *testing.T) {
 // While it asks for an extension that nobody answers, the client looks at its clock.
 func TestExtensionEndsWithTheValidity(t *testing.T) {
 	cfg := testConfig
-	cfg.Timeout = 15 * ms
+	cfg.timeout = 15 * ms
 	w := newTown(1, quiet(), cfg)
 	defer w.Close()
 	w.AddClient(Client{Config: cfg, Ops: 1, Hold: sim.Fixed(time.Second), Extensions: 30}.Node)

@@ -17,13 +17,13 @@ type Config struct {
 	// stopped by then; 0, at once, is amnesia, and unsafe.
 	Restart time.Duration
 
-	// Timeout is how long a client waits for the nodes, which it asks all at once. It
+	// timeout is how long a client waits for the nodes, which it asks all at once. It
 	// should be small compared to TTL. 0: TTL/20.
-	Timeout time.Duration
+	timeout time.Duration
 
-	// Retry is how long a client waits after an attempt that came to nothing. It must be
+	// retry is how long a client waits after an attempt that came to nothing. It must be
 	// drawn, so that rivals do not go on meeting. Zero: up to TTL/5.
-	Retry sim.Dist
+	retry sim.Dist
 }
 
 func (c Config) withDefaults() Config {
@@ -33,11 +33,11 @@ func (c Config) withDefaults() Config {
 	if c.TTL == 0 {
 		c.TTL = time.Second
 	}
-	if c.Timeout == 0 {
-		c.Timeout = c.TTL / 20
+	if c.timeout == 0 {
+		c.timeout = c.TTL / 20
 	}
-	if c.Retry == (sim.Dist{}) {
-		c.Retry = sim.Uniform(0, c.TTL/5)
+	if c.retry == (sim.Dist{}) {
+		c.retry = sim.Uniform(0, c.TTL/5)
 	}
 	return c
 }

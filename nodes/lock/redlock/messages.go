@@ -56,9 +56,9 @@ type Answer struct {
 type Outcome uint8
 
 const (
-	Done       Outcome = iota + 1 // it was carried out
-	Refused                       // what it is for was not so; it has changed nothing
-	Recovering                    // the node has lost its keys and does not answer yet
+	done       Outcome = iota + 1 // it was carried out
+	refused                       // what it is for was not so; it has changed nothing
+	recovering                    // the node has lost its keys and does not answer yet
 )
 
 var outcomes = [...]string{"", "done", "refused", "recovering"}

@@ -26,27 +26,27 @@ func (s simple) do(now int64, m command) (Outcome, Value) {
 	mine := there && e.value == h.Value
 	switch m := m.(type) {
 	case *Get:
-		return Done, e.value
+		return done, e.value
 	case *Set:
 		if there {
-			return Refused, 0
+			return refused, 0
 		}
 		e.value, e.ends = h.Value, now+int64(m.TTL)
 		s[h.Key] = e
-		return Done, 0
+		return done, 0
 	case *Extend:
 		if !mine {
-			return Refused, 0
+			return refused, 0
 		}
 		e.ends = now + int64(m.TTL)
 		s[h.Key] = e
-		return Done, 0
+		return done, 0
 	default:
 		if !mine {
-			return Refused, 0
+			return refused, 0
 		}
 		delete(s, h.Key)
-		return Done, 0
+		return done, 0
 	}
 }
 

@@ -51,7 +51,7 @@ func (n *Node) onBoot(env *sim.Env) {
 
 func (n *Node) onCommand(env *sim.Env, from sim.NodeID, m command) {
 	h := m.head()
-	answer := &Answer{Re: h.Re, Outcome: Recovering}
+	answer := &Answer{Re: h.Re, Outcome: recovering}
 	if !n.recovering {
 		n.expire(h.Key, env.Now())
 		answer.Outcome, answer.Value = n.obey(env.Now(), from, m)
@@ -75,7 +75,7 @@ func (n *Node) obey(now int64, from sim.NodeID, m command) (Outcome, Value) {
 	mine := held(s) && s.Owner.Session == uint64(h.Value)
 	switch m := m.(type) {
 	case *Get:
-		return Done, Value(s.Owner.Session)
+		return done, Value(s.Owner.Session)
 	case *Set:
 		if !held(s) {
 			d.Kind, d.After = invariant.Grant, ending(d.By, now, m.TTL)
@@ -92,10 +92,10 @@ func (n *Node) obey(now int64, from sim.NodeID, m command) (Outcome, Value) {
 	if d.Kind == 0 {
 		d.Kind, d.After = invariant.Refuse, s
 		n.put(d)
-		return Refused, 0
+		return refused, 0
 	}
 	n.put(d)
-	return Done, 0
+	return done, 0
 }
 
 // held reports whether there is something under the key.

@@ -15,7 +15,7 @@ const ms = time.Millisecond
 func n(i int) sim.NodeID { return sim.Server(i) }
 func c(i int) sim.NodeID { return sim.Client(i) }
 
-var testConfig = Config{TTL: 200 * ms, Restart: 200 * ms, Timeout: 10 * ms, Retry: sim.Uniform(0, 40*ms)}
+var testConfig = Config{TTL: 200 * ms, Restart: 200 * ms, timeout: 10 * ms, retry: sim.Uniform(0, 40*ms)}
 
 // town is a world with five nodes.
 type town struct{ *sim.World }

@@ -7,8 +7,8 @@ import (
 	"distsim/sim"
 )
 
-// Receiver is a Node that gets snapshots in pieces.
-type Receiver interface {
+// receiver is a Node that gets snapshots in pieces.
+type receiver interface {
 	Node
 	Received() uint64 // changes with each piece that it accepts
 }
@@ -37,14 +37,14 @@ func CatchUp(within time.Duration, parts ...string) sim.Invariant {
 
 func replica(node Node, s *State) sim.Replica {
 	r := sim.Replica{Position: s.Applied, Term: s.Term, Leads: s.Leads}
-	if in, ok := node.(Receiver); ok {
+	if in, ok := node.(receiver); ok {
 		r.Transfer = in.Received()
 	}
 	if !s.Leads {
 		return r
 	}
 	r.Followers = node.Voters()
-	if j, ok := node.(Joint); ok && len(j.Outgoing()) > 0 {
+	if j, ok := node.(joint); ok && len(j.Outgoing()) > 0 {
 		r.Followers = slices.Concat(r.Followers, j.Outgoing())
 	}
 	return r

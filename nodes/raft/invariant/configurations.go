@@ -7,8 +7,8 @@ import (
 	"distsim/sim"
 )
 
-// Configured is a Node that uses a configuration as soon as it is in its log (dissertation §4.1).
-type Configured interface {
+// configured is a Node that uses a configuration as soon as it is in its log (dissertation §4.1).
+type configured interface {
 	Node
 	Configuration(i uint64) (c members.Config, ok bool) // that entry i holds, Compacted < i ≤ Last; of 0 the initial one
 	InUse() members.Config                              // whose votes it counts
@@ -32,7 +32,7 @@ func before(all []configuration, i uint64) []configuration {
 // followConfigurations copies those among the new entries of the node's log. A snapshot holds the
 // committed ones up to its last entry.
 func (m *member) followConfigurations(k *knowledge, fromSnapshot bool) {
-	node, ok := m.node.(Configured)
+	node, ok := m.node.(configured)
 	if !ok {
 		return
 	}
@@ -63,7 +63,7 @@ func (k *knowledge) membersInForce(m *member) *sim.Violation {
 		return nil
 	}
 	m.reconfigured = false
-	node, ok := m.node.(Configured)
+	node, ok := m.node.(configured)
 	if !ok {
 		return nil
 	}

@@ -6,7 +6,7 @@ import (
 	"distsim/sim"
 )
 
-// R4 ahead of time, for Configured nodes without a Disk: no node that lacks a committed entry could win an election now.
+// R4 ahead of time, for configured nodes without a Disk: no node that lacks a committed entry could win an election now.
 // With fixed voters R8 implies that. After an unsafe change of voters, the chance lasts only until the next messages
 // arrive, so a run seldom takes it.
 func (k *knowledge) incompleteElectable() *sim.Violation {

@@ -6,8 +6,8 @@ import (
 	"distsim/sim"
 )
 
-// Stepper is a Node that counts what it does. While the count stays, so does the State.
-type Stepper interface {
+// stepper is a Node that counts what it does. While the count stays, so does the State.
+type stepper interface {
 	Node
 	Steps() *uint64 // where it counts
 }
@@ -49,7 +49,7 @@ func (c *crowd) focus(w *sim.World, id sim.NodeID) func() {
 	for _, k := range c.groups {
 		node := find(w, id, k.group.Part)
 		k.inspect(k.member(w, id), node)
-		if s, here := node.(Stepper); here {
+		if s, here := node.(stepper); here {
 			members = append(members, present{k, node, s.Steps(), *s.Steps()})
 		}
 	}

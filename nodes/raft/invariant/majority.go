@@ -30,7 +30,7 @@ func (k *knowledge) learnDecisions(m *member) {
 		m.voters.Voters = m.node.Voters()
 	} else if m.now.Configured != m.was.Configured {
 		m.voters = members.Config{Voters: slices.Clone(m.node.Voters())}
-		if joint, ok := m.node.(Joint); ok {
+		if joint, ok := m.node.(joint); ok {
 			m.voters.Outgoing = slices.Clone(joint.Outgoing())
 		}
 	}

@@ -15,8 +15,8 @@ type Node interface {
 	Match(voter sim.NodeID) uint64                // while it leads: what it believes voter has on disk, itself included
 }
 
-// Joint is a Node whose group can be on the way from one configuration to another.
-type Joint interface {
+// joint is a Node whose group can be on the way from one configuration to another.
+type joint interface {
 	Node
 	Outgoing() []sim.NodeID // the voters before the change, whose majority must agree, too; none: no change
 }
@@ -35,7 +35,7 @@ type State struct {
 	CutAt   uint64 // the first entry that was removed last
 	Matched uint64 // while it leads: the sum of Match over all voters
 
-	Configured uint64 // of a Configured node: changes whenever the configuration in use does
+	Configured uint64 // of a configured node: changes whenever the configuration in use does
 
 	// Compacted is the last entry that the log does not have any more: the one with which the latest snapshot
 	// ends, or an earlier one. If it lacked that entry before, Cuts tells that the log was removed.

@@ -2,8 +2,8 @@ package invariant
 
 import "distsim/sim"
 
-// Promise is a message by which its sender says what it has on its disk.
-type Promise interface{ Promises() Promised }
+// promise is a message by which its sender says what it has on its disk.
+type promise interface{ Promises() Promised }
 
 // Promised is what such a message says; zero: nothing.
 type Promised struct {
@@ -59,7 +59,7 @@ func (m *member) hasSaved(p Promised, vote sim.NodeID) bool {
 // witness is R13 for all groups of a world.
 func witness(name string, groups ...*knowledge) sim.Witness {
 	return sim.AssertSends(name, func(w *sim.World, from, to sim.NodeID, m sim.Message) *sim.Violation {
-		said, ok := m.(Promise)
+		said, ok := m.(promise)
 		if !ok {
 			return nil
 		}

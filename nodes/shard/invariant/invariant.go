@@ -16,8 +16,8 @@ import (
 	"distsim/sim"
 )
 
-// Host is a server that has members of groups.
-type Host interface {
+// host is a server that has members of groups.
+type host interface {
 	Changes() uint64   // counts the changes of what Members tells
 	Members() []Member // of the groups that have one here
 }
@@ -120,7 +120,7 @@ type ownership struct {
 // look finds what an event has made known about the groups.
 func (k *knowledge) look(w *sim.World, id sim.NodeID) {
 	k.node, k.changed = id, k.changed[:0]
-	server, ok := w.Node(id).(Host)
+	server, ok := w.Node(id).(host)
 	if !ok {
 		return
 	}

@@ -1,7 +1,7 @@
 package invariant
 
-// Generator is the read-only side of a machine that gives out ids.
-type Generator interface {
+// generator is the read-only side of a machine that gives out ids.
+type generator interface {
 	// Has reports whether it has had this worker id in its incarnation.
 	Has(datacenter, worker int) bool
 }

@@ -109,7 +109,7 @@ func (f *fields) sees(w *sim.World, server sim.NodeID) {
 func (f *fields) judges(w *sim.World, server sim.NodeID, first id, n int) *sim.Violation {
 	last := first + id(n-1)
 	shown := (f.latest[server.Ordinal()-1] - f.epoch) / 1_000_000
-	switch g, ok := w.Node(server).(Generator); {
+	switch g, ok := w.Node(server).(generator); {
 	case last.milli() != first.milli() || last.worker() != first.worker() || last.datacenter() != first.datacenter():
 		return violation(only(server), "%v issues a batch from %v that overflows the sequence number", server, first)
 	case ok && !g.Has(first.datacenter(), first.worker()):

@@ -1,7 +1,7 @@
 // Package exercise has exercises in distributed systems: each a task, a skeleton that compiles, a test that
 // fails until the task is solved, and hints.
 //
-// [Find] returns an exercise, and its method Write copies it to a folder, for the checkout that [FindCheckout] returns.
+// [Find] returns an exercise, and its method Write copies it to a folder.
 //
 // An exercise is a folder of testdata, named as in the catalogue:
 //

@@ -15,13 +15,6 @@ const harnessFile = "harness_test.go"
 // Checkout is where the sources of distsim are.
 type Checkout struct{ Dir, Go string } // and the version of Go that they need
 
-// FindCheckout asks the module that a folder belongs to, which may be distsim or one that uses it; "" is the
-// current folder.
-func FindCheckout(ctx context.Context, dir string) (Checkout, error) {
-	m, err := find.Distsim(ctx, dir)
-	return Checkout{m.Dir, m.Go}, err
-}
-
 func (e Exercise) module() string { return "example.com/" + e.Name }
 
 // Write makes a module in a folder that is new or empty: the task, the skeleton and its test.

@@ -6,6 +6,7 @@ import (
 
 	"distsim/checker"
 	"distsim/faults"
+	"distsim/internal/plan/planerr"
 	"distsim/internal/run"
 	"distsim/internal/text/escape"
 	"distsim/internal/text/phrase"
@@ -40,7 +41,7 @@ func (s *Session) rerun(what string, plan faults.Plan) error {
 	s.at = old.path.like(s.now, old.at)
 	s.say("", "%s", what)
 	s.changed(old.path.result, r)
-	var unapplied []faults.Unapplied
+	var unapplied []planerr.Unapplied
 	for _, u := range r.Unapplied {
 		if u.Key != "faults" || u.Index >= len(old.path.result.Plan.Faults) { // of those that were there many never strike
 			unapplied = append(unapplied, u)

@@ -36,12 +36,6 @@ type Broker struct {
 	deny   context.CancelCauseFunc
 }
 
-// Connect reaches one of some servers, which commas separate. creds is a credentials file, or "".
-// note is told of trouble that may pass. Server.Connect has more options.
-func Connect(ctx context.Context, urls, creds string, note func(string)) (*Broker, error) {
-	return Server{URLs: urls, Creds: creds}.Connect(ctx, note)
-}
-
 func connect(ctx context.Context, urls string, note func(string), log *serverLog, options ...nats.Option) (*Broker, error) {
 	b := newBroker(note, log)
 	if err := b.dial(urls, options...); err != nil {
