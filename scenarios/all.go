@@ -2,13 +2,13 @@
 // which makes one of them the subject of a go test. The command simctl list shows their names.
 //
 // To test a protocol of your own, use package [distsim/sim/simtest] or [distsim/scenarios/protocoltest]. You need the
-// rest of this package only to add a scenario to simctl, or to run scenarios from a program.
+// rest of this package only to add a scenario to simctl.
 //
 // # Scenarios
 //
 // A [Scenario] is a named system with parameters. It has a world, a workload, a fault model and properties to check. It
 // declares for each property whether it holds, always fails, or fails on some seeds. A run with another result is a
-// failure. [All] lists the built-in scenarios. A hunt runs many seeds of a scenario to find a failing one.
+// failure. [All] lists the built-in scenarios.
 //
 // Most types here are aliases of those in package [distsim/internal/hunt/engine], which documents their fields and methods:
 //
@@ -20,8 +20,6 @@
 //   - PrepareBy supplies the history that is checked.
 //   - ComesToRest states which work must end once the faults have healed.
 //   - Probes adds coverage probes.
-//
-// To run the system of a go test as a scenario, see package [distsim/internal/hunt/remote].
 //
 // The built-in scenarios are in one folder for each family under scenarios/internal.
 package scenarios

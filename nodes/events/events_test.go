@@ -162,7 +162,7 @@ func TestEventsSurviveACrashOfAllServers(t *testing.T) {
 		s.Append("s1", ops.NoStream, "a", "b")
 		p.Sleep(2 * time.Second)
 		s.Append("s1", 2, "c")
-		s.ReadBack("s1", 0, 2)
+		s.Do(s.p.NextOp(), ops.EventOp{Kind: ops.ReadStream, Stream: "s1", Limit: 2, Backwards: true})
 	})
 	for _, id := range w.Servers() {
 		w.Crash(id, sim.LoseAll)

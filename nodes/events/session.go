@@ -40,12 +40,6 @@ func (s *Session) Read(stream string, from, limit int64) (answer ops.EventAnswer
 	return s.Do(s.p.NextOp(), ops.EventOp{Kind: ops.ReadStream, Stream: stream, From: from, Limit: limit})
 }
 
-// ReadBack reads a stream from a version back to the first, at most limit events; from 0: from the
-// latest, limit 0: all.
-func (s *Session) ReadBack(stream string, from, limit int64) (answer ops.EventAnswer, ok bool) {
-	return s.Do(s.p.NextOp(), ops.EventOp{Kind: ops.ReadStream, Stream: stream, From: from, Limit: limit, Backwards: true})
-}
-
 // ReadAll reads the events of all streams from a position on, at most limit; 0: all. If there is
 // none yet, the server waits for one, at most as long as wait says. The call takes at most
 // Deadline + timeout + wait: one attempt may begin right before the deadline.

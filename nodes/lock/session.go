@@ -60,8 +60,8 @@ type Answer struct {
 	Value   string
 }
 
-// Grant is the lock that an answer has granted.
-func (a *Answer) Grant() Grant { return Grant{a.Session, a.Lock, a.Token, a.Value} }
+// grant is the lock that an answer has granted.
+func (a *Answer) grant() Grant { return Grant{a.Session, a.Lock, a.Token, a.Value} }
 
 // result is the answer in the vocabulary of histories, if it has one there.
 func (a *Answer) result() (ops.LockResult, bool) {

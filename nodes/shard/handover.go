@@ -10,7 +10,7 @@ func (s *State) seal(shard Shard) any {
 	if h == nil || !h.Serving() {
 		return nil
 	}
-	if s.votes.LocksIn(h.Has) {
+	if s.votes.LocksIn(h.has) {
 		if !h.leaving {
 			h.leaving = true
 			s.put(h)
@@ -57,7 +57,7 @@ func (s *State) arrive(h *Held, m *Copy) {
 	if err := h.Store.TakeRequests(m.Requests); err != nil {
 		panic(err)
 	}
-	s.forget(func(old *Held) bool { return old != h && old.Status == Sealed && old.Overlaps(h.Range) })
+	s.forget(func(old *Held) bool { return old != h && old.Status == Sealed && old.overlaps(h.Range) })
 	h.Handed, h.attempt, h.next = h.contents(), 0, 0
 	h.Epoch++
 	s.serve(h)

@@ -75,7 +75,7 @@ func (m *Map) change(i int, c *Change) bool {
 	s := &m.Shards[i]
 	rests := s.To == 0
 	switch {
-	case c.Kind == Split && rests && c.At > s.From && s.Has(c.At):
+	case c.Kind == Split && rests && c.At > s.From && s.has(c.At):
 		m.split(i, c.At)
 	case c.Kind == Merge && rests && i+1 < len(m.Shards) && m.Shards[i+1].Group == s.Group && m.Shards[i+1].To == 0:
 		s.End, s.Epoch = m.Shards[i+1].End, max(s.Epoch, m.Shards[i+1].Epoch)+1

@@ -8,11 +8,11 @@ import (
 // Range is the keys from From on, in lexicographic order, and before End.
 type Range struct{ From, End string } // no End: to the last key
 
-// Has reports whether a key is in the range.
-func (r Range) Has(key string) bool { return r.From <= key && (r.End == "" || key < r.End) }
+// has reports whether a key is in the range.
+func (r Range) has(key string) bool { return r.From <= key && (r.End == "" || key < r.End) }
 
-// Overlaps reports whether two ranges have keys in common.
-func (r Range) Overlaps(o Range) bool {
+// overlaps reports whether two ranges have keys in common.
+func (r Range) overlaps(o Range) bool {
 	return (o.End == "" || r.From < o.End) && (r.End == "" || o.From < r.End)
 }
 

@@ -17,7 +17,7 @@ func (s *State) reshape(to []Shard) {
 func (s *State) lacks(shard Shard) bool {
 	covered := shard.From
 	for _, h := range s.held {
-		if !h.Serving() || !h.Overlaps(shard.Range) {
+		if !h.Serving() || !h.overlaps(shard.Range) {
 			continue
 		}
 		if h.Epoch >= shard.Epoch || h.From > covered {
@@ -33,7 +33,7 @@ func (s *State) lacks(shard Shard) bool {
 // cut makes two pieces of the shard that the group owns with this key inside.
 func (s *State) cut(at string) {
 	for _, h := range s.held {
-		if h.Serving() && h.From < at && h.Has(at) {
+		if h.Serving() && h.From < at && h.has(at) {
 			upper := &Held{Shard: h.Shard, Store: h.Store.Split(at)}
 			upper.From, h.End = at, at
 			s.put(h)
@@ -46,7 +46,7 @@ func (s *State) cut(at string) {
 // unite makes one shard of the pieces that lie in its range.
 func (s *State) unite(shard Shard) {
 	var whole *Held
-	inside := func(h *Held) bool { return h.Serving() && h.Overlaps(shard.Range) }
+	inside := func(h *Held) bool { return h.Serving() && h.overlaps(shard.Range) }
 	for _, h := range s.held {
 		switch {
 		case !inside(h):

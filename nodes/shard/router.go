@@ -34,7 +34,7 @@ func NewRouter(p *sim.Proc, cfg Config) *Router {
 func (r *Router) Find(key string) Shard {
 	found := r.latest.Find(key)
 	for _, s := range r.learned {
-		if s.Has(key) && s.Epoch > found.Epoch {
+		if s.has(key) && s.Epoch > found.Epoch {
 			found = s
 		}
 	}

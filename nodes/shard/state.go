@@ -107,7 +107,7 @@ func (s *State) execute(asked Epoch, operation []byte) *Executed {
 // Holds is the latest shard with a key that the group has, or had, all of; nil: there is none.
 func (s *State) Holds(key string) (latest *Held) {
 	for _, h := range s.held {
-		if h.Status != Arriving && h.Has(key) && (latest == nil || h.Epoch > latest.Epoch) {
+		if h.Status != Arriving && h.has(key) && (latest == nil || h.Epoch > latest.Epoch) {
 			latest = h
 		}
 	}

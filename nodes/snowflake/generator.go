@@ -61,7 +61,7 @@ func (g *Generator) why(now Milli) Status {
 	switch {
 	case now < 0:
 		return BeforeEpoch
-	case now > MaxMilli || g.Earliest() > MaxMilli:
+	case now > MaxMilli || g.earliest() > MaxMilli:
 		return Exhausted
 	case now < g.last:
 		return Behind
@@ -72,8 +72,8 @@ func (g *Generator) why(now Milli) Status {
 	}
 }
 
-// Earliest is the least reading of the clock at which there can be an id again.
-func (g *Generator) Earliest() Milli {
+// earliest is the least reading of the clock at which there can be an id again.
+func (g *Generator) earliest() Milli {
 	if g.sequence == MaxSequence {
 		return g.last + 1
 	}

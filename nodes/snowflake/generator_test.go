@@ -59,8 +59,8 @@ func TestFull(t *testing.T) {
 		if _, status := g.Next(now); status != then {
 			t.Errorf("a full millisecond %d: %v, want %v", now, status, then)
 		}
-		if g.Earliest() != now+1 {
-			t.Errorf("the next ids are at %d, want %d", g.Earliest(), now+1)
+		if g.earliest() != now+1 {
+			t.Errorf("the next ids are at %d, want %d", g.earliest(), now+1)
 		}
 	}
 }
@@ -140,7 +140,7 @@ func TestGeneratorAgainstModel(t *testing.T) {
 }
 
 func agree(t *rapid.T, m *model, g *Generator, now Milli) {
-	earliest := g.Earliest()
+	earliest := g.earliest()
 	id, status := g.Next(now)
 	wantID, want := m.next(now)
 	if id != wantID || status != want {

@@ -103,7 +103,7 @@
 //	simtest.History(t, w).By(c1).Unknown().None()
 //
 // A node's View method exposes its state to assertions, invariants and transcripts. Faults use two
-// view fields to find their targets: role (leader, follower and the other names in package internal/kernel/role),
+// view fields to find their targets: role (leader, follower and the other names in docs/sim.md),
 // and section, the lock that a server or client holds. Add invariants when you build the world. They
 // are called after every event, with the node that handled it:
 //

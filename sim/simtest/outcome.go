@@ -30,7 +30,7 @@ type Outcome struct {
 	// Declared lists the violations that a Config.System expects. They do not fail the run.
 	Declared []Finding
 
-	Result *run.Result // the full result
+	Result *Result // the full result
 
 	record  *run.Result    // of a failed run: the same with its records
 	again   repeater       // repeats it for the HTML report; nil: that would repeat the test's own errors
@@ -54,6 +54,21 @@ type Outcome struct {
 	fresh          []string // the names of its causes that are not known; see runner.enter
 	file           string   // of its plan, once it has been reported
 }
+
+// Result is all that is known about a run. These are its main fields:
+//
+//   - Operations is the history of the clients.
+//   - Trace has the trace, with every record if Config.Records is set.
+//   - Properties has the verdict on each property that was judged.
+//   - Coverage counts the faults and coverage probes of the run.
+//   - Unapplied lists the parts of the plan that had no effect.
+//   - OutsideModel says why the faults of the plan lie outside the fault model, or is nil.
+//
+// These commands list the others:
+//
+//	go doc distsim/internal/run.Result
+//	go doc distsim/internal/run.Facts
+type Result = run.Result
 
 // Finding is a property that was violated, or whose check was inconclusive.
 type Finding struct {

@@ -23,7 +23,7 @@ var rough = simtest.Config{
 		CrashModels: []sim.CrashModel{sim.LoseAll, sim.KeepAll, sim.KeepPrefix}},
 	Chaos: 4 * time.Second,
 	Check: func(w *sim.World) error {
-		return errors.Join(judge(w.History(), Order(w)), converged(w), simtest.ClientsDone(w))
+		return errors.Join(judge(w.History(), resolvedOrder(w)), converged(w), simtest.ClientsDone(w))
 	},
 }
 
@@ -50,7 +50,7 @@ func TestSessionsKeepTheirPastAndReplicasConverge(t *testing.T) {
 // The same faults show an update before what it depends on.
 func TestOnArrivalShowsAnswersBeforeQuestions(t *testing.T) {
 	cfg, found := rough, 0
-	cfg.Check = func(w *sim.World) error { return judge(w.History(), Order(w)) }
+	cfg.Check = func(w *sim.World) error { return judge(w.History(), resolvedOrder(w)) }
 	for seed := uint64(1); seed <= seeds; seed++ {
 		if simtest.Try(cfg, seed, world(Config{Apply: OnArrival})).Failed() {
 			found++

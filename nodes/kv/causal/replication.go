@@ -73,7 +73,7 @@ func (s *Server) apply(u *Update) {
 func (s *Server) show(u *Update) {
 	id := u.Stamp.ID
 	s.time, s.latest[id.Client] = max(s.time, u.Stamp.Time), max(s.latest[id.Client], id.N)
-	if old := s.data[u.Op.Key]; old == nil || old.Stamp.Compare(u.Stamp) < 0 {
+	if old := s.data[u.Op.Key]; old == nil || old.Stamp.compare(u.Stamp) < 0 {
 		s.data[u.Op.Key] = u
 	}
 }
@@ -98,7 +98,7 @@ func (s *Server) onHave(from sim.NodeID, m *Have) {
 		}
 	}
 	if len(missing) > 0 {
-		slices.SortStableFunc(missing, func(a, b *Update) int { return a.Stamp.Compare(b.Stamp) })
+		slices.SortStableFunc(missing, func(a, b *Update) int { return a.Stamp.compare(b.Stamp) })
 		s.env.Send(from, &Updates{missing})
 	}
 }

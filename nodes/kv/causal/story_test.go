@@ -122,7 +122,7 @@ func TestAWriteRepeatedAtAnotherReplicaCountsOnce(t *testing.T) {
 	if got := s.Node(n3).(*Server).applied; got.Of(n1) != 1 || got.Of(n2) != 2 {
 		t.Errorf("n3 has applied %v, want the write of c1 from n1 and from n2", got)
 	}
-	if order := Order(s.World); len(order) != 2 {
+	if order := resolvedOrder(s.World); len(order) != 2 {
 		t.Errorf("the writes are %v, want two", order)
 	}
 }

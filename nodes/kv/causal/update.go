@@ -18,8 +18,8 @@ type Stamp struct {
 	ID   history.ID
 }
 
-// Compare is negative if a comes before b, and 0 if they are stamps of the same write.
-func (a Stamp) Compare(b Stamp) int {
+// compare is negative if a comes before b, and 0 if they are stamps of the same write.
+func (a Stamp) compare(b Stamp) int {
 	return cmp.Or(cmp.Compare(a.Time, b.Time), cmp.Compare(a.ID.Client, b.ID.Client), cmp.Compare(a.ID.N, b.ID.N))
 }
 

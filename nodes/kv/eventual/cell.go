@@ -24,8 +24,8 @@ type Cell struct {
 	Seen     Vector
 }
 
-// Dead reports whether a cell holds no value: it is a tombstone.
-func (c Cell) Dead() bool { return c.newest().Deleted }
+// dead reports whether a cell holds no value: it is a tombstone.
+func (c Cell) dead() bool { return c.newest().Deleted }
 
 // newest is the version with the latest stamp, and of equal ones with the greatest dot; a cell
 // without versions has a deleted one.

@@ -52,7 +52,7 @@ func (CRDTs) Answer(op ops.Operation, rows []Row) any {
 	value := ops.CRDTValue{Kind: crdt.Kind}
 	for _, r := range rows {
 		switch {
-		case r.Dead():
+		case r.dead():
 		case crdt.Kind == ops.Total:
 			for _, v := range r.Versions {
 				value.Total += number(v.Value)
@@ -86,18 +86,6 @@ func Counters(keys int) func(p *sim.Proc) ops.Operation {
 		op := ops.CRDT{Kind: ops.Total, Key: drawn(p, "key", "k", keys)}
 		if p.Intn("kind", 2) == 0 {
 			op.Kind, op.Amount = ops.Add, int64(1+p.Intn("amount", 9))
-		}
-		return op
-	}
-}
-
-// collections draws as many writes as reads, and half as many removes.
-func collections(keys, items int, write, read ops.CRDTKind) func(p *sim.Proc) ops.Operation {
-	return func(p *sim.Proc) ops.Operation {
-		kind := []ops.CRDTKind{write, write, read, read, ops.Remove}[p.Intn("kind", 5)]
-		op := ops.CRDT{Kind: kind, Key: drawn(p, "key", "k", keys)}
-		if !kind.ReadOnly() {
-			op.Item = drawn(p, "item", "x", items)
 		}
 		return op
 	}

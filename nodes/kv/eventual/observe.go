@@ -8,22 +8,6 @@ import (
 	"distsim/sim"
 )
 
-// Rows is everything that this server holds as a home, in order, tombstones included; for
-// judges. The cells are not the caller's.
-func (s *Server) Rows() (rows []Row) {
-	if s.env == nil {
-		return nil
-	}
-	for _, h := range s.own().all() {
-		rows = append(rows, h.row(s.env.Elapsed()))
-	}
-	return rows
-}
-
-// Converged says which two running servers differ, and in which row, or nil if every key is
-// the same at all of its homes.
-func Converged(w *sim.World) error { return converged(w, false) }
-
 // Converges returns the invariant replicas-converge for so many servers, for one world: whenever the
 // system is quiet, all homes of a key come to hold the same. Tombstones are collected at different
 // times, so a missing row equals one.
@@ -64,7 +48,7 @@ func difference(a, b *Server, collecting bool) string {
 			x, y := a.own().get(h.Name), b.own().get(h.Name)
 			switch {
 			case x.hash == y.hash || !a.isHome(h.Key) || !b.isHome(h.Key):
-			case collecting && h.Dead() && (x.hash == 0 || y.hash == 0):
+			case collecting && h.dead() && (x.hash == 0 || y.hash == 0):
 				collected = true
 			case x.words() == y.words():
 				return "two versions of " + x.words()
@@ -93,7 +77,7 @@ func (s *Server) View(v *sim.View) {
 	}
 	live, hints, digest, rows := 0, 0, uint64(0), s.own().all()
 	for _, h := range rows {
-		if digest += h.hash; !h.Dead() {
+		if digest += h.hash; !h.dead() {
 			live++
 		}
 	}
@@ -115,7 +99,7 @@ func (s *Server) View(v *sim.View) {
 func deleted(rows []held) string {
 	var names []string
 	for _, h := range rows {
-		if h.Dead() {
+		if h.dead() {
 			names = append(names, h.Name.String())
 		}
 	}

@@ -19,8 +19,3 @@ func preference(key string, servers []sim.NodeID) []sim.NodeID {
 	slices.SortFunc(ranked, func(a, b sim.NodeID) int { return cmp.Or(cmp.Compare(weight[b], weight[a]), cmp.Compare(a, b)) })
 	return ranked
 }
-
-// Homes are the replicas of a key among the servers, the most preferred first.
-func (c Config) Homes(key string, servers []sim.NodeID) []sim.NodeID {
-	return preference(key, servers)[:c.complete(len(servers)).N]
-}

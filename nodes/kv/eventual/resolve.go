@@ -44,6 +44,3 @@ func (c Context) and(x Cell) Context {
 	c.Seen, c.Stamp = c.Seen.Join(x.Seen), later(c.Stamp, x.newest().Stamp)
 	return c
 }
-
-// Resolvers lists the ways to resolve conflicts between puts. CRDTs has none to resolve.
-func Resolvers() []Resolver { return []Resolver{Wall{}, Hybrid{}, Siblings{}} }

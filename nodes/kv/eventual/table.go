@@ -59,7 +59,7 @@ func (t *table) merged(r Row, now time.Duration) held {
 		h.hash = fingerprint(h.Name, h.Cell)
 	}
 	switch {
-	case !h.Dead():
+	case !h.dead():
 	case h.hash == old.hash:
 		h.died = old.died
 	case h.hash == hash:
@@ -95,7 +95,7 @@ func (t *table) all() (rows []held) {
 
 func (h held) row(now time.Duration) Row {
 	r := Row{Name: h.Name, Cell: h.Cell}
-	if h.Dead() {
+	if h.dead() {
 		r.Age = now - h.died
 	}
 	return r

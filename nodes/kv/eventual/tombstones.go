@@ -23,7 +23,7 @@ func (s *Server) collect() {
 // partition lasted longer than Grace.
 func (s *Server) expired(h held) bool {
 	lifetime := s.cfg.lifetime(len(s.servers))
-	return lifetime > 0 && h.Dead() && s.env.Elapsed()-h.died >= lifetime
+	return lifetime > 0 && h.dead() && s.env.Elapsed()-h.died >= lifetime
 }
 
 // lifetime is how old a tombstone becomes; 0: it is kept for ever. When a partition as long as

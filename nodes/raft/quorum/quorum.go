@@ -15,12 +15,8 @@ func Size(n int) int { return n/2 + 1 }
 // without each other.
 func OfOthers(n int) int { return (n-1)/2 + 1 }
 
-// Reached is the highest position that a majority has reached, given one
-// position for each voter; 0 when there are no voters. It reorders the slice.
-func Reached[P ~uint64](positions []P) P { return ReachedBy(Size(len(positions)), positions) }
-
 // ReachedBy is the highest position that some number of voters, at least 1, has
-// reached.
+// reached, given one position for each voter; 0 if there are none. It reorders the slice.
 func ReachedBy[P ~uint64](number int, positions []P) P {
 	if len(positions) == 0 {
 		return 0

@@ -29,7 +29,7 @@ func TestReached(t *testing.T) {
 		{[]uint64{1, 2, 3, 4}, 2},
 		{[]uint64{5, 1, 4, 2, 3}, 3},
 	} {
-		if got := Reached(slices.Clone(c.positions)); got != c.want {
+		if got := ReachedBy(Size(len(c.positions)), slices.Clone(c.positions)); got != c.want {
 			t.Errorf("Reached(%v) = %d, want %d", c.positions, got, c.want)
 		}
 	}

@@ -7,9 +7,9 @@ import (
 	"distsim/sim/history"
 )
 
-// Order is the order by which replicas resolve concurrent writes, of all writes that any of them has
+// resolvedOrder is the order by which replicas resolve concurrent writes, of all writes that any of them has
 // applied. It extends causality: a write comes after those that its client had seen.
-func Order(w *sim.World) []history.ID {
+func resolvedOrder(w *sim.World) []history.ID {
 	var all []Stamp
 	for _, id := range w.Servers() {
 		if s, ok := w.Node(id).(*Server); ok {
@@ -20,7 +20,7 @@ func Order(w *sim.World) []history.ID {
 			}
 		}
 	}
-	slices.SortFunc(all, Stamp.Compare)
+	slices.SortFunc(all, Stamp.compare)
 	var order []history.ID
 	for _, stamp := range slices.Compact(all) {
 		order = append(order, stamp.ID)
