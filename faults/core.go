@@ -50,8 +50,8 @@ type Group struct {
 // AnyOf is a core of n servers, whichever.
 func AnyOf(n int) []Group { return []Group{{Well: n}} }
 
-// Progress is what became of the promise.
-type Progress struct {
+// coreProgress is what became of the promise.
+type coreProgress struct {
 	Core     []sim.NodeID  // who was well
 	Stopped  []sim.NodeID  // the servers that were stopped for the check
 	Lacking  string        // why they are fewer than promised, and nothing was asked
@@ -71,14 +71,14 @@ type Progress struct {
 //
 // A cluster that is idle and well goes round in circles too. So a lasso counts only if
 // the probe, which asks on for as long again as the bound, is still not answered.
-func (in *Installed) RunCore(c Core, stalls func()) Progress {
+func (in *Installed) RunCore(c Core, stalls func()) coreProgress {
 	w := in.stage.world
 	probe, ok := in.healForProbe(&c)
 	if !ok {
-		return Progress{}
+		return coreProgress{}
 	}
 	began := w.Now()
-	p := Progress{Bound: c.Bound}
+	p := coreProgress{Bound: c.Bound}
 	if p.Core = in.coreUnderCuts(&c, probe); p.Core != nil {
 		p.Bound = c.Cuts.Bound
 	} else {
@@ -124,7 +124,7 @@ func (in *Installed) healForProbe(c *Core) (probe sim.NodeID, ok bool) {
 }
 
 // prove looks for a lasso until an instant, and asks for an answer until then.
-func (p *Progress) prove(w *sim.World, probe sim.NodeID, until sim.Time) {
+func (p *coreProgress) prove(w *sim.World, probe sim.NodeID, until sim.Time) {
 	l, why := w.FindLasso(until)
 	if l == nil {
 		p.NoLasso = why
@@ -142,7 +142,7 @@ func (p *Progress) prove(w *sim.World, probe sim.NodeID, until sim.Time) {
 }
 
 // stall is the violation that a stalled core is.
-func (p *Progress) stall(recovering []sim.NodeID) sim.Violation {
+func (p *coreProgress) stall(recovering []sim.NodeID) sim.Violation {
 	var names []string
 	v := sim.Violation{Property: ProgressProperty, Stalled: true, Nodes: p.Core}
 	for _, id := range p.Core {

@@ -46,8 +46,15 @@ type Report = engine.Report
 // [engine.Run].
 type Run = engine.Run
 
-// Scenario is a named, parameterised system. Name, Declare, Config and Build are required. For all
-// fields and methods, see [engine.Scenario]:
+// Scenario is a named, parameterised system. These are its main fields:
+//
+//   - Name is its name in simctl and in plans, and Params are its parameters.
+//   - Declare returns the fault model, the lengths of the phases and the expected results.
+//   - Config returns the network and the disks.
+//   - Build adds the servers, clients and invariants.
+//   - Judge checks the history of a run.
+//
+// This command lists all fields and methods of [engine.Scenario]:
 //
 //	go doc distsim/internal/hunt/engine.Scenario
 type Scenario = engine.Scenario

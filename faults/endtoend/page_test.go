@@ -118,7 +118,7 @@ A seed that gets its faults from a script, or from a scenario's [~Outages~](test
 A crashed server may restart within microseconds; set ~MinDowntime~ if the protocol relies on a longer outage.
 Restarts are slow to simulate, so a run has a [budget](guest-runs.md#what-a-seed-costs) for them.
 
-~go doc distsim/faults~ describes the planners, and how to call them from a runner of your own.
+~go doc distsim/faults~ describes the planners.
 
 ### The table for handlers
 

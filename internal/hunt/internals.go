@@ -13,7 +13,7 @@ type HostInternals struct {
 	Values  func(of *run.Result, samples ...any) error
 }
 
-// ReportInternals is what simctl needs of a scenarios.HuntReport beyond its API.
+// ReportInternals is what simctl needs of an engine.HuntReport beyond its API.
 type ReportInternals[Report any] struct {
 	Add         func(other *Report)
 	Sweep       func() *Sweep       // what the verdict depends on

@@ -28,11 +28,16 @@ type Weakening struct {
 
 // Weakened is the result of [Weaken].
 type Weakened struct {
-	Report *weaken.Report // nil if nothing ran because the environment selects other runs
+	Report *WeakenReport // nil if nothing ran because the environment selects other runs
 	t      T
 
 	unhurried func() (*weaken.Report, error) // runs Config.Seeds; nil unless the environment has asked for others
 }
+
+// WeakenReport has a row for each assumption that was removed, with the number of runs that failed without it:
+//
+//	go doc distsim/internal/hunt/weaken.Row
+type WeakenReport = weaken.Report
 
 // Weaken checks that the test can detect bugs. It removes one assumption at a time by injecting faults
 // that Config.Faults rules out, such as lost syncs, duplicate messages or excess clock drift, and logs

@@ -29,7 +29,7 @@ var protocols = []protocol{
 	{"locks: one holder at a time", []string{"lock", "lock-pause", "redlock"}},
 }
 
-// meanings says what each of scenarios.Problems is.
+// meanings says what each of engine.Problems is.
 var meanings = map[string]string{
 	"split-brain":        "two nodes lead at the same time",
 	"livelock":           "all nodes are busy, and nothing gets done",

@@ -5,14 +5,15 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"distsim/cmd/simctl/internal/site/engine"
+	worker "distsim/cmd/simctl/internal/site/engine"
 	"distsim/cmd/simctl/internal/subject"
+	"distsim/internal/hunt/engine"
 	"distsim/scenarios"
 )
 
 // answerBrowser is Main in a worker of the site.
 func answerBrowser(all []*scenarios.Scenario) int {
-	(&engine.Engine{Scenarios: all}).Work()
+	(&worker.Engine{Scenarios: all}).Work()
 	return exitOK
 }
 
@@ -26,6 +27,6 @@ func (*app) merge() *cobra.Command     { return nil }
 func (*app) try() *cobra.Command       { return nil }
 func (*app) maelstrom() *cobra.Command { return nil }
 
-func (*app) writeJUnit(*subject.Subject, *scenarios.HuntReport, verdict, *testReport, *huntFlags) error {
+func (*app) writeJUnit(*subject.Subject, *engine.HuntReport, verdict, *testReport, *huntFlags) error {
 	return nil
 }

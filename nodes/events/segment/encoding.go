@@ -25,9 +25,9 @@ type Answer struct {
 
 // Index is a segment without the data of its events.
 type Index struct {
-	After, Entry uint64
+	after, Entry uint64
 	Hash         uint64
-	First        int64 // the position of its first event
+	first        int64 // the position of its first event
 	Streams      []Stream
 	Answers      []Answer
 
@@ -42,7 +42,7 @@ type Stream struct {
 
 // encode returns the file of a segment that begins at a position.
 func (s *Segment) encode(first int64) (file []byte, x *Index) {
-	x = &Index{After: s.After, Entry: s.Entry, Hash: s.Hash, First: first, Answers: s.Answers}
+	x = &Index{after: s.After, Entry: s.Entry, Hash: s.Hash, first: first, Answers: s.Answers}
 	at := map[string]int{}
 	for _, e := range s.Events {
 		x.offsets = append(x.offsets, len(file))
@@ -58,8 +58,8 @@ func (s *Segment) encode(first int64) (file []byte, x *Index) {
 }
 
 func (x *Index) encode() []byte {
-	b := record.AppendUint(record.AppendUint(record.AppendUint(nil, x.After), x.Entry), x.Hash)
-	b = record.AppendInt(record.AppendInt(b, int(x.First)), len(x.offsets))
+	b := record.AppendUint(record.AppendUint(record.AppendUint(nil, x.after), x.Entry), x.Hash)
+	b = record.AppendInt(record.AppendInt(b, int(x.first)), len(x.offsets))
 	for _, at := range x.offsets {
 		b = record.AppendInt(b, at)
 	}
@@ -88,7 +88,7 @@ func readIndex(file []byte) (x *Index, ok bool) {
 		return nil, false
 	}
 	d := record.Decode(b)
-	x = &Index{After: d.Uint(), Entry: d.Uint(), Hash: d.Uint(), First: int64(d.Int())}
+	x = &Index{after: d.Uint(), Entry: d.Uint(), Hash: d.Uint(), first: int64(d.Int())}
 	for range d.Count() {
 		x.offsets = append(x.offsets, d.Int())
 	}
@@ -107,11 +107,11 @@ func readIndex(file []byte) (x *Index, ok bool) {
 }
 
 // last is the position of the latest event up to the end of the segment.
-func (x *Index) last() int64 { return x.First + int64(len(x.offsets)) - 1 }
+func (x *Index) last() int64 { return x.first + int64(len(x.offsets)) - 1 }
 
 // event decodes the event at a position from the file.
 func (x *Index) event(file []byte, position int64) (e ops.Event, ok bool) {
-	b, ok := block(file, int64(x.offsets[position-x.First]))
+	b, ok := block(file, int64(x.offsets[position-x.first]))
 	d := record.Decode(b)
 	e = ops.Event{Position: position, Stream: d.Text(), Version: int64(d.Int()), Data: d.Text()}
 	return e, ok && d.End()

@@ -33,7 +33,7 @@ func (l *Log) Open(env *sim.Env, adopt func(*Index)) {
 			return
 		}
 		x, ok := readIndex(file)
-		if !ok || x.After != l.entry() || x.First != l.Last()+1 {
+		if !ok || x.after != l.entry() || x.first != l.Last()+1 {
 			env.Logf("%s is damaged or out of date: replaying the log after event %d", nameOf(len(l.files)+1), l.Last())
 			return
 		}
@@ -92,7 +92,7 @@ func (l *Log) entry() uint64 {
 // damaged, the process ends.
 func (l *Log) Event(position int64) ops.Event {
 	n := len(l.files)
-	for l.files[n-1].First > position {
+	for l.files[n-1].first > position {
 		n--
 	}
 	e, ok := l.files[n-1].event(l.env.File(nameOf(n)).Bytes(), position)

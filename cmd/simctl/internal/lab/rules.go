@@ -21,7 +21,7 @@ var harmless = strings.Fields(`
 	bufio bytes cmp container/heap container/list container/ring context crypto/md5 crypto/sha1 crypto/sha256 crypto/sha512
 	encoding encoding/base64 encoding/binary encoding/gob encoding/hex encoding/json errors fmt hash hash/crc32 hash/crc64 hash/fnv
 	io iter log log/slog maps math math/big math/bits math/rand math/rand/v2 regexp slices sort strconv strings sync sync/atomic
-	time unicode unicode/utf8 ` + self.Module + "/sim " + self.Module + "/sim/history " + self.Module + "/sim/role")
+	time unicode unicode/utf8 ` + self.Module + "/sim " + self.Module + "/sim/history")
 
 // Refusal says why the code of a submission must not run, or is "". The code is given by the paths of its files in a module.
 func (e *Exercise) Refusal(module string, code map[string][]byte) string {

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"io"
 
+	"distsim/internal/hunt/engine"
 	"distsim/scenarios"
 )
 
@@ -19,7 +20,7 @@ func (*Env) OpenStored(scenarios.Values) (*Subject, error) { return nil, errors.
 func (*Plan) HuntParams(scenarios.Values) (scenarios.Values, bool) { return nil, false }
 
 // OfHunt is never called in a browser.
-func (*Env) OfHunt(*scenarios.Hunt) (*Subject, error) { return nil, errors.ErrUnsupported }
+func (*Env) OfHunt(*engine.Hunt) (*Subject, error) { return nil, errors.ErrUnsupported }
 
 // ReadSavedPlan is never called in a browser.
 func (*Subject) ReadSavedPlan(string) (*Plan, error) { return nil, errors.ErrUnsupported }

@@ -81,7 +81,7 @@ func (r *result) pack(ctx context.Context, b *broker.Broker, h *Hunt, batch *eng
 	return err
 }
 
-// unpack is the batch with its plans. The error of a fatal range is a *scenarios.Setback.
+// unpack is the batch with its plans. The error of a fatal range is a *engine.Setback.
 func (r *result) unpack(ctx context.Context, b *broker.Broker) (batch *engine.Batch, err error) {
 	data := r.Data
 	switch {

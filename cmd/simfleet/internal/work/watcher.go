@@ -19,7 +19,7 @@ const (
 	farewell = 10 * time.Second    // for ending a round
 )
 
-// Watcher drives a hunt. Watch and Read are each a scenarios.Crew.
+// Watcher drives a hunt. Watch and Read are each an engine.Crew.
 type Watcher struct {
 	Broker *broker.Broker
 	Hunt   *Hunt
