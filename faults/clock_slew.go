@@ -20,12 +20,12 @@ import (
 type ClockSlew struct {
 	Target Target
 	By     time.Duration
-	PPM    int64 // 0: SlewPPM
+	PPM    int64 // 0: 500
 }
 
-// SlewPPM is how fast a slew is that does not say: 500 ppm, as adjtime(3) and ntpd
+// defaultSlewPPM is how fast a slew is that does not say: 500 ppm, as adjtime(3) and ntpd
 // have it. At that rate a second takes 2000.
-const SlewPPM = 500
+const defaultSlewPPM = 500
 
 // maxSlew lets a slew at most halve the rate: one by itself never stops a clock.
 const maxSlew = million / 2
@@ -36,14 +36,14 @@ func (f ClockSlew) tells() string {
 	return clocks("the", f.Target, "is", "are") + " slewed by " + f.By.String()
 }
 
-func (f ClockSlew) Fields(v Fields) Fault {
+func (f ClockSlew) visit(v fieldVisitor) Fault {
 	v.Target(&f.Target)
 	v.Duration("by", &f.By)
 	v.Int("ppm", &f.PPM)
 	return f
 }
 
-func (f ClockSlew) Check() error {
+func (f ClockSlew) validate() error {
 	if f.PPM < 0 || f.PPM > maxSlew {
 		return outside("ppm", f.PPM, "1 … %d (parts per million; the sign of by gives the direction)", maxSlew)
 	}
@@ -52,19 +52,19 @@ func (f ClockSlew) Check() error {
 
 // otherwise is what ppm is where it is left out.
 func (ClockSlew) otherwise(field string) string {
-	return map[string]string{"ppm": strconv.Itoa(SlewPPM)}[field]
+	return map[string]string{"ppm": strconv.Itoa(defaultSlewPPM)}[field]
 }
 
 func (f ClockSlew) ppm() int64 {
 	if f.PPM == 0 {
-		return SlewPPM
+		return defaultSlewPPM
 	}
 	return f.PPM
 }
 
-func (ClockSlew) Blocked(*Stage) error { return nil }
+func (ClockSlew) blocked(*arena) error { return nil }
 
-func (f ClockSlew) Apply(s *Stage) func() {
+func (f ClockSlew) apply(s *arena) func() {
 	over, working := s.over, len(f.Target.Known())
 	done := func() {
 		if working--; working == 0 {
@@ -76,15 +76,15 @@ func (f ClockSlew) Apply(s *Stage) func() {
 	})
 }
 
-func (f ClockSlew) Within(m Model) error {
+func (f ClockSlew) within(m Model) error {
 	return firstError(atMost("by", f.By, m.Step), atMost("ppm", f.ppm(), m.SlewPPM))
 }
 
 func (f ClockSlew) load() int64       { return f.ppm() }
 func (ClockSlew) bound(m Model) int64 { return m.SlewPPM }
 
-// Weaker proposes to gain less, at the same rate or at a lower one.
-func (f ClockSlew) Weaker() []Fault {
+// weaker proposes to gain less, at the same rate or at a lower one.
+func (f ClockSlew) weaker() []Fault {
 	var out []Fault
 	for _, by := range halves(f.By) {
 		out = append(out, ClockSlew{f.Target, by, f.PPM})

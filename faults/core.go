@@ -51,8 +51,8 @@ type Group struct {
 // AnyOf is a core of n servers, whichever.
 func AnyOf(n int) []Group { return []Group{{Well: n}} }
 
-// Progress is what became of the promise.
-type Progress struct {
+// coreProgress is what became of the promise.
+type coreProgress struct {
 	Core     []sim.NodeID  // who was well
 	Stopped  []sim.NodeID  // the servers that were stopped for the check
 	Lacking  string        // why they are fewer than promised, and nothing was asked
@@ -72,14 +72,14 @@ type Progress struct {
 //
 // A cluster that is idle and well goes round in circles too. So a lasso counts only if
 // the probe, which asks on for as long again as the bound, is still not answered.
-func (in *Installed) RunCore(c Core, stalls func()) Progress {
-	w := in.stage.World
+func (in *Installed) RunCore(c Core, stalls func()) coreProgress {
+	w := in.stage.world
 	probe, ok := in.healForProbe(&c)
 	if !ok {
-		return Progress{}
+		return coreProgress{}
 	}
 	began := w.Now()
-	p := Progress{Bound: c.Bound}
+	p := coreProgress{Bound: c.Bound}
 	if p.Core = in.coreUnderCuts(&c, probe); p.Core != nil {
 		p.Bound = c.Cuts.Bound
 	} else {
@@ -109,7 +109,7 @@ func (in *Installed) RunCore(c Core, stalls func()) Progress {
 // healForProbe heals the world, lets servers recover for up to the bound, and adds the probe, which boots with the next
 // events. It must exist before a server is isolated, or it could still reach that server. ok is false if the run has ended.
 func (in *Installed) healForProbe(c *Core) (probe sim.NodeID, ok bool) {
-	w := in.stage.World
+	w := in.stage.world
 	if c.ProbeFirst {
 		probe = c.Probe(w)
 	}
@@ -125,7 +125,7 @@ func (in *Installed) healForProbe(c *Core) (probe sim.NodeID, ok bool) {
 }
 
 // prove looks for a lasso until an instant, and asks for an answer until then.
-func (p *Progress) prove(w *sim.World, probe sim.NodeID, until sim.Time) {
+func (p *coreProgress) prove(w *sim.World, probe sim.NodeID, until sim.Time) {
 	l, why := w.FindLasso(until)
 	if l == nil {
 		p.NoLasso = why
@@ -143,7 +143,7 @@ func (p *Progress) prove(w *sim.World, probe sim.NodeID, until sim.Time) {
 }
 
 // stall is the violation that a stalled core is.
-func (p *Progress) stall(recovering []sim.NodeID) sim.Violation {
+func (p *coreProgress) stall(recovering []sim.NodeID) sim.Violation {
 	var names []string
 	v := sim.Violation{Property: ProgressProperty, Stalled: true, Nodes: p.Core}
 	for _, id := range p.Core {
@@ -186,12 +186,12 @@ func (in *Installed) LeaveCore(groups ...Group) (core []sim.NodeID, lacking stri
 func (in *Installed) leaveCore(partial bool, groups []Group) (core []sim.NodeID, lacking string) {
 	s := &in.stage
 	s.name, core = "core", []sim.NodeID{}
-	rest := s.World.Servers() // of no group yet
-	recovering, stopsNone := down.Recovering(s.World), false
+	rest := s.world.Servers() // of no group yet
+	recovering, stopsNone := down.Recovering(s.world), false
 	for _, g := range groups {
 		members := g.of(rest)
 		rest = slices.DeleteFunc(rest, func(id sim.NodeID) bool { return slices.Contains(members, id) })
-		running := slices.DeleteFunc(members, s.World.Halted)
+		running := slices.DeleteFunc(members, s.world.Halted)
 		if len(running) < g.Well && lacking == "" {
 			lacking = g.lacking(len(running))
 		}
@@ -200,15 +200,15 @@ func (in *Installed) leaveCore(partial bool, groups []Group) (core []sim.NodeID,
 		core = append(core, well...)
 	}
 	if stopsNone {
-		return slices.DeleteFunc(s.World.Servers(), s.World.Halted), lacking
+		return slices.DeleteFunc(s.world.Servers(), s.world.Halted), lacking
 	}
 	slices.Sort(core)
-	for _, id := range s.World.Servers() {
+	for _, id := range s.world.Servers() {
 		if slices.Contains(core, id) {
 			continue
 		}
 		ways := []Fault{Crash{Target: On(id)}, Isolate{Target: On(id), Clients: true}, Pause{Target: On(id)}}
-		if settings.Of(s.World).NoPowerLoss {
+		if settings.Of(s.world).NoPowerLoss {
 			ways[0] = ways[1]
 		}
 		if partial && len(core) > 1 {
@@ -222,7 +222,7 @@ func (in *Installed) leaveCore(partial bool, groups []Group) (core []sim.NodeID,
 
 // lastConnected leaves the first group of the latest partition out of some servers, if the plan asks for that and enough remain.
 func (in *Installed) lastConnected(servers []sim.NodeID, enough int) []sim.NodeID {
-	if !settings.Of(in.stage.World).LastPartition {
+	if !settings.Of(in.stage.world).LastPartition {
 		return servers
 	}
 	rest, latest := servers, sim.Time(0)
@@ -259,11 +259,11 @@ func (g Group) lacking(can int) string {
 
 // impose lets a fault strike that is in no plan.
 func (in *Installed) impose(f Fault) {
-	if f.Blocked(&in.stage) != nil {
+	if f.blocked(&in.stage) != nil {
 		return
 	}
 	begun := in.strikes(f, f.String())
-	x := &inForce{begun: begun, text: f.String(), since: in.stage.World.Now(), crashed: crashedServer(f)}
-	x.heal = f.Apply(&in.stage)
+	x := &inForce{begun: begun, text: f.String(), since: in.stage.world.Now(), crashed: crashedServer(f)}
+	x.heal = f.apply(&in.stage)
 	in.force = append(in.force, x)
 }

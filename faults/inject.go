@@ -10,7 +10,7 @@ import (
 
 // Inject adds a fault that begins now. It returns nil if the fault finds no target.
 func (in internals) Inject(f Fault) (heal func()) {
-	w := in.stage.World
+	w := in.stage.world
 	i, before := in.add(Entry{Fault: f, At: w.Now()}), len(in.force)
 	in.strike(i, Patience)
 	if !in.struck[i] {
@@ -41,7 +41,7 @@ func (m Model) Delays(net sim.NetConfig, disk sim.DiskConfig) kernel.Delays {
 
 // byName is the entry with the nodes that its symbolic targets have meant, so that it waits for no role.
 func (e Entry) byName() Entry {
-	e.Fault = e.Fault.Fields(aims(func(t *Target) {
+	e.Fault = e.Fault.visit(aims(func(t *Target) {
 		if len(t.Was) > 0 {
 			*t = On(t.Was...)
 		}

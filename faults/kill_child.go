@@ -28,7 +28,7 @@ func (f KillChild) tells() string {
 	return "a child process of " + people(f.Target.Known()) + " is killed" + either(f.Title == "", "", fmt.Sprintf(" (%.60s)", f.Title))
 }
 
-func (f KillChild) Fields(v Fields) Fault {
+func (f KillChild) visit(v fieldVisitor) Fault {
 	v.Target(&f.Target)
 	v.Name("title", &f.Title)
 	return f
@@ -38,26 +38,28 @@ func (f KillChild) otherwise(field string) string {
 	return either(field == "title", "any process but the first", "")
 }
 
-func (f KillChild) Check() error { return firstError(f.Target.required(), checkName("title", f.Title)) }
+func (f KillChild) validate() error {
+	return firstError(f.Target.required(), checkName("title", f.Title))
+}
 
-func (f KillChild) Blocked(s *Stage) error {
+func (f KillChild) blocked(s *arena) error {
 	if len(f.parents(s)) == 0 {
 		return reason{text: nodesText(f.Target.Known()) + verb(f.Target, " runs", " run") + " no native program with a child process"}
 	}
 	return nil
 }
 
-func (f KillChild) parents(s *Stage) (all []guests.Parent) {
+func (f KillChild) parents(s *arena) (all []guests.Parent) {
 	for _, id := range s.up(f.Target.Known()) {
-		if p, ok := s.World.Node(id).(guests.Parent); ok && p.Children() > 0 {
+		if p, ok := s.world.Node(id).(guests.Parent); ok && p.Children() > 0 {
 			all = append(all, p)
 		}
 	}
 	return all
 }
 
-func (f KillChild) Apply(s *Stage) func() {
-	hit, trace := s.hit(), s.World.Trace()
+func (f KillChild) apply(s *arena) func() {
+	hit, trace := s.hit(), s.world.Trace()
 	struck := len(trace.Struck) - 1
 	done := func(title string) {
 		if hit == nil {
@@ -67,14 +69,14 @@ func (f KillChild) Apply(s *Stage) func() {
 			trace.Struck[struck].Words = KillChild{f.Target, title}.tells()
 		}
 	}
-	pick := sim.Draw(s.World.Seed(), sim.Identity{Subject: sim.OfPlanner, Name: s.name + " child", K: 1})
+	pick := sim.Draw(s.world.Seed(), sim.Identity{Subject: sim.OfPlanner, Name: s.name + " child", K: 1})
 	for _, p := range f.parents(s) {
 		p.KillChild(guests.Kill{Title: f.Title, Pick: int64(pick % million), Done: done})
 	}
 	return nil
 }
 
-func (KillChild) Within(m Model) error {
+func (KillChild) within(m Model) error {
 	if m.MinDowntime > 0 {
 		return fmt.Errorf("a node may restart soon after it has lost a process, but must stay down for %v", m.MinDowntime)
 	}
@@ -83,7 +85,7 @@ func (KillChild) Within(m Model) error {
 
 func (KillChild) stays()          {}
 func (KillChild) serversOnly()    {}
-func (KillChild) Weaker() []Fault { return nil }
+func (KillChild) weaker() []Fault { return nil }
 
 func (KillChild) draw(d *dice) Fault {
 	if len(d.natives) == 0 {

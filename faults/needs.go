@@ -12,7 +12,7 @@ import (
 
 // CheckKinds says which of the model's kinds no planner can ever draw, because there
 // is no such fault or because a bound that it needs is missing: a test under such a
-// model would pass without having tried anything. [Needs] lists the bounds.
+// model would pass without having tried anything. docs/faults.md lists the bounds.
 func (m Model) CheckKinds() error {
 	if len(m.Kinds) == 0 {
 		return nil
@@ -79,13 +79,6 @@ func (m Model) CheckWorld(servers int) error {
 		count(servers, "server"), namesOf(m.Kinds), least)
 }
 
-// Needs says in words which of a Model's fields a kind needs before it is drawn, such
-// as "MaxDown of 1 or more"; "" if none. A kind among ClientKinds does without MaxDown.
-func Needs(k Kind) string {
-	f, _ := OfKind(k)
-	return strings.Join(mapped(needsOf(f, Model{}), need.String), ", ")
-}
-
 // need is a bound without which a kind is never drawn.
 type need struct {
 	field string
@@ -145,9 +138,9 @@ func noSuchKind(typed Kind) error {
 	}
 	kinds := Kinds()
 	best := slices.MinFunc(kinds, func(a, b Kind) int {
-		return cmp.Compare(Distance(string(typed), string(a)), Distance(string(typed), string(b)))
+		return cmp.Compare(spelling.Distance(string(typed), string(a)), spelling.Distance(string(typed), string(b)))
 	})
-	if Distance(string(typed), string(best)) <= max(1, len(typed)/2) {
+	if spelling.Distance(string(typed), string(best)) <= max(1, len(typed)/2) {
 		return fmt.Errorf("there is no fault %q; did you mean %s?", typed, best)
 	}
 	return fmt.Errorf("there is no fault %q; there are %s", typed, namesOf(kinds))

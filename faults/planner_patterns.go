@@ -107,7 +107,7 @@ func (s *scenes) then(wait time.Duration, e Entry) {
 // beginTimed injects a fault that ends by itself, unless the model forbids it now.
 func (s *scenes) beginTimed(e Entry, free bool) {
 	e.At = s.w.Now()
-	if !s.sparesFirst() && e.Check() == nil && e.Fault.Blocked(&s.in.stage) == nil && s.model.within(append(s.in.entries, e), e) == nil && (free || s.affords(e.Fault)) {
+	if !s.sparesFirst() && e.Check() == nil && e.Fault.blocked(&s.in.stage) == nil && s.model.within(append(s.in.entries, e), e) == nil && (free || s.affords(e.Fault)) {
 		s.in.arrange(s.in.add(e))
 	}
 }
@@ -280,7 +280,7 @@ func (s *scenes) raceFailover(node sim.NodeID) {
 // RunLongFaults ends the fault phase, and generates no more faults. Model.Long lets some faults last longer than
 // Model.Most, and RunLongFaults runs the world until those have healed. It reports whether the run can continue.
 func (in *Installed) RunLongFaults(m Model) bool {
-	w, ok := in.stage.World, true
+	w, ok := in.stage.world, true
 	if s := in.scenes; s != nil && (in.longFaultsEnd(m) > w.Now()+sim.Time(s.timeout()/16) || s.hasLongAbsence()) {
 		ok = s.endOpen()
 	}

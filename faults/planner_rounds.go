@@ -16,7 +16,7 @@ import (
 type RoundMode uint8
 
 const (
-	RoundsByDefault       RoundMode = iota // like RoundsOn in a simtest.Config with VarySeeds, and otherwise like RoundsOff
+	RoundsByDefault       RoundMode = iota // like RoundsOn in a Config from simtest.Standard, and otherwise like RoundsOff
 	RoundsOn                               // rounds use every fault that the model allows
 	RoundsWithinMost                       // like RoundsOn, but no message type is dropped for a whole run
 	RoundsWithoutOmission                  // like RoundsOn, but no message is dropped because of its type
@@ -50,7 +50,7 @@ func (st *style) useRounds(m Model, w *sim.World) {
 	if m.Rounds.Essential != nil {
 		st.rounds.essential = m.Rounds.Essential()
 	}
-	if mayStraggle(m, w) && (Straggler{Duplicate: true}).Within(m) == nil {
+	if mayStraggle(m, w) && (Straggler{Duplicate: true}).within(m) == nil {
 		st.rounds.stale = oneOf(r, 0, 0, 70)
 	}
 	if m.mayStop("crash") && m.MinDowntime == 0 {

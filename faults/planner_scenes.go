@@ -127,7 +127,7 @@ type openFault struct {
 func (o openFault) ages() bool { return o.until < forGood }
 
 func newScenes(in *Installed, m Model, st style, x *Excerpt) *scenes {
-	s := &scenes{style: st, excerpt: x, in: in, w: in.stage.World, facts: settings.Of(in.stage.World), model: m, healed: map[*pattern]sim.Time{}}
+	s := &scenes{style: st, excerpt: x, in: in, w: in.stage.world, facts: settings.Of(in.stage.world), model: m, healed: map[*pattern]sim.Time{}}
 	s.steps = newStepCounter(s.w, &s.style)
 	if !s.w.Internals().State().Holding {
 		s.start()
@@ -173,9 +173,9 @@ func (in *Installed) RunWhile(until sim.Time, goOn func() bool) bool {
 	case in.scenes != nil && !in.over:
 		return in.scenes.runWhile(until, goOn)
 	case goOn == nil:
-		return in.stage.World.RunUntil(until)
+		return in.stage.world.RunUntil(until)
 	}
-	return in.stage.World.RunWhile(until, goOn)
+	return in.stage.world.RunWhile(until, goOn)
 }
 
 func (s *scenes) runWhile(until sim.Time, goOn func() bool) bool {
@@ -264,7 +264,7 @@ func (s *scenes) act(goOn func() bool) bool {
 // begin injects a fault now, as an event.
 func (s *scenes) begin(a action) {
 	in := s.in
-	if in.suspended() || s.sparesFirst() || a.begin.Blocked(&in.stage) != nil || s.exceedsMaxDown(a.begin) || !s.affords(a.begin) {
+	if in.suspended() || s.sparesFirst() || a.begin.blocked(&in.stage) != nil || s.exceedsMaxDown(a.begin) || !s.affords(a.begin) {
 		return
 	}
 	if !in.admits(a.begin) {

@@ -7,10 +7,10 @@ import (
 	"distsim/sim"
 )
 
-// Stage is a world with the faults in force on it. It keeps the books that let
+// arena is a world with the faults in force on it. It keeps the books that let
 // overlapping faults compose: each ends only what it began.
-type Stage struct {
-	World *sim.World
+type arena struct {
+	world *sim.World
 
 	pauses []hold
 	clocks map[sim.NodeID]*clockwork // looked up, never walked
@@ -44,24 +44,24 @@ func (r reason) Error() string { return r.text }
 
 // pick draws one of n for the target of the fault being resolved. The draw is
 // named by the fault itself, so that removing one fault moves no other's target.
-func (s *Stage) pick(n int) int {
+func (s *arena) pick(n int) int {
 	if s.picks == nil {
 		s.picks = map[string]uint64{}
 	}
 	s.picks[s.name]++
-	return s.World.Pick(sim.Identity{Subject: sim.OfPlanner, Name: s.name, K: s.picks[s.name], Purpose: sim.ForTarget}, n)
+	return s.world.Pick(sim.Identity{Subject: sim.OfPlanner, Name: s.name, K: s.picks[s.name], Purpose: sim.ForTarget}, n)
 }
 
 // pause holds a process until the returned function lets go of it. A crash ends
 // the hold: it was of the process, not of the machine.
-func (s *Stage) pause(node sim.NodeID) (release func()) {
+func (s *arena) pause(node sim.NodeID) (release func()) {
 	s.claims++
-	h := hold{s.claims, node, s.World.Incarnation(node)}
-	releasing := s.World.Paused(node) && !s.held(h)
+	h := hold{s.claims, node, s.world.Incarnation(node)}
+	releasing := s.world.Paused(node) && !s.held(h)
 	s.pauses = append(s.pauses, h)
-	s.World.Pause(node)
+	s.world.Pause(node)
 	if releasing { // its resume is due at this very instant: pause again after it
-		s.World.After(0, func(w *sim.World) {
+		s.world.After(0, func(w *sim.World) {
 			if s.held(h) && w.Incarnation(node) == h.inc {
 				w.Pause(node)
 			}
@@ -69,14 +69,14 @@ func (s *Stage) pause(node sim.NodeID) (release func()) {
 	}
 	return func() {
 		s.pauses = slices.DeleteFunc(s.pauses, func(x hold) bool { return x.claim == h.claim })
-		if !s.held(h) && s.World.Incarnation(node) == h.inc {
-			s.World.Resume(node)
+		if !s.held(h) && s.world.Incarnation(node) == h.inc {
+			s.world.Resume(node)
 		}
 	}
 }
 
 // held reports whether some fault holds the same incarnation as h.
-func (s *Stage) held(h hold) bool {
+func (s *arena) held(h hold) bool {
 	return slices.ContainsFunc(s.pauses, func(x hold) bool { return x.node == h.node && x.inc == h.inc })
 }
 
@@ -88,8 +88,8 @@ func abs[T ~int64](x T) T {
 }
 
 // allDown says that none of the nodes is up, or nil.
-func (s *Stage) allDown(nodes []sim.NodeID) error {
-	if slices.ContainsFunc(nodes, s.World.Up) {
+func (s *arena) allDown(nodes []sim.NodeID) error {
+	if slices.ContainsFunc(nodes, s.world.Up) {
 		return nil
 	}
 	verb := "is"
@@ -113,8 +113,8 @@ func onEach(nodes []sim.NodeID, strike func(id sim.NodeID) (heal func())) (healA
 }
 
 // up filters the nodes that are up.
-func (s *Stage) up(nodes []sim.NodeID) []sim.NodeID {
-	return slices.DeleteFunc(slices.Clone(nodes), func(id sim.NodeID) bool { return !s.World.Up(id) })
+func (s *arena) up(nodes []sim.NodeID) []sim.NodeID {
+	return slices.DeleteFunc(slices.Clone(nodes), func(id sim.NodeID) bool { return !s.world.Up(id) })
 }
 
 // firstError is the first of several that is one.

@@ -12,7 +12,7 @@ type Storage struct {
 	File   string // with its part or without (of every part), or directory for the names; "": all
 }
 
-func (f *Storage) fields(v Fields) {
+func (f *Storage) fields(v fieldVisitor) {
 	v.Target(&f.Target)
 	v.Name("file", &f.File)
 }
@@ -33,14 +33,14 @@ func (f Storage) missed() string {
 // disturb puts a rule in force on every disk. A process that ended itself because
 // of its disk starts again when the rule ends: somebody has replaced the disk, or
 // made room.
-func (f Storage) disturb(s *Stage, rule sim.DiskRule) (end func()) {
+func (f Storage) disturb(s *arena, rule sim.DiskRule) (end func()) {
 	rule.File, rule.Met, rule.Hit = f.File, s.met, s.hit()
 	return onEach(f.Target.Known(), func(id sim.NodeID) func() {
-		end := s.World.DisturbDisk(id, rule)
+		end := s.world.DisturbDisk(id, rule)
 		return func() {
 			end()
-			if s.World.Halted(id) {
-				s.World.Restart(id)
+			if s.world.Halted(id) {
+				s.world.Restart(id)
 			}
 		}
 	})

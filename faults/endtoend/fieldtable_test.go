@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/plan/planerr"
 	"distsim/internal/plan/planfile"
 	"distsim/sim"
 )
@@ -22,7 +23,7 @@ type field struct{ name, value, otherwise string }
 // fieldTable describes the fields of a fault that is right as it is.
 func fieldTable(f faults.Fault) string {
 	var l lister
-	f.Fields(&l)
+	faults.Visit(f, &l)
 	var s strings.Builder
 	s.WriteString("| field | value | default | range |\n|---|---|---|---|\n")
 	for _, x := range l.fields {
@@ -59,9 +60,9 @@ func rangeOf(f faults.Fault, name string) string {
 
 // refused is what Check says of a fault with one field at a value, if it is about
 // that field.
-func refused(f faults.Fault, name string, v int64) *faults.FieldError {
-	var e *faults.FieldError
-	if errors.As(f.Fields(&setter{name: name, v: v}).Check(), &e) && e.Field == name {
+func refused(f faults.Fault, name string, v int64) *planerr.FieldError {
+	var e *planerr.FieldError
+	if errors.As(faults.Check(faults.Visit(f, &setter{name: name, v: v})), &e) && e.Field == name {
 		return e
 	}
 	return nil

@@ -20,7 +20,7 @@ var (
 func inPlanTerms(f faults.Fault, doc string) string {
 	doc = strings.TrimPrefix(strings.TrimSpace(doc), reflect.TypeOf(f).Name())
 	var l lister
-	f.Fields(&l)
+	faults.Visit(f, &l)
 	for _, x := range l.fields {
 		goName := `(?i:` + strings.ReplaceAll(x.name, "_", "") + `)`
 		doc = regexp.MustCompile(`\b`+goName+`(: \w+|\.\w+)?\b`).ReplaceAllStringFunc(doc, func(s string) string {
@@ -34,7 +34,7 @@ func inPlanTerms(f faults.Fault, doc string) string {
 	return "`" + string(f.Kind()) + "`" + apiName.ReplaceAllString(doc, "`$0`")
 }
 
-// boundsInWords turns the result of faults.Needs into a phrase.
+// boundsInWords turns the result of needsOf into a phrase.
 func boundsInWords(needs string) string {
 	needs = strings.NewReplacer(
 		"CrashModels of one or more, or nil", "`CrashModels` unset or with at least one entry",

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/plan/planerr"
 	"distsim/sim"
 
 	"pgregory.net/rapid"
@@ -41,7 +42,7 @@ func TestFaultsPrintAsTheyAreWritten(t *testing.T) {
 		if got := f.String(); got != want {
 			t.Errorf("it prints as %s, want %s", got, want)
 		}
-		if err := f.Check(); err != nil {
+		if err := faults.Check(f); err != nil {
 			t.Errorf("%s: %v", want, err)
 		}
 	}
@@ -53,8 +54,8 @@ func TestKindsAreKnownByName(t *testing.T) {
 		if !ok || f.Kind() != k {
 			t.Errorf("OfKind(%s) is %v, %v", k, f, ok)
 		}
-		var field *faults.FieldError
-		if err := f.Check(); err != nil && (!errors.As(err, &field) || field.Got != "" || field.Why != "") {
+		var field *planerr.FieldError
+		if err := faults.Check(f); err != nil && (!errors.As(err, &field) || field.Got != "" || field.Why != "") {
 			t.Errorf("the zero %s: %v; want which field is missing, or nothing if it needs none", k, err)
 		}
 	}

@@ -39,7 +39,7 @@ func sized(servers int, server func() sim.Node) func(w *sim.World) {
 			w.AddServer(server)
 		}
 		for range 3 {
-			w.AddClient(Client{Ops: 40, Streams: 2, Timeout: 100 * time.Millisecond, Deadline: 400 * time.Millisecond,
+			w.AddClient(Client{Ops: 40, Streams: 2, timeout: 100 * time.Millisecond, deadline: 400 * time.Millisecond,
 				Think: sim.Uniform(0, 100*time.Millisecond)}.Node)
 		}
 	}
@@ -162,7 +162,7 @@ func TestEventsSurviveACrashOfAllServers(t *testing.T) {
 		s.Append("s1", ops.NoStream, "a", "b")
 		p.Sleep(2 * time.Second)
 		s.Append("s1", 2, "c")
-		s.ReadBack("s1", 0, 2)
+		s.Do(s.p.NextOp(), ops.EventOp{Kind: ops.ReadStream, Stream: "s1", Limit: 2, Backwards: true})
 	})
 	for _, id := range w.Servers() {
 		w.Crash(id, sim.LoseAll)

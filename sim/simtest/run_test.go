@@ -102,7 +102,7 @@ func TestEnvironmentChoosesSeeds(t *testing.T) {
 	}
 	for env, want := range map[string]string{
 		"SIM_SEED=seven":    `simtest: SIM_SEED=seven: want a number such as 7`,
-		"SIM_SEEDS=9-3":     "simtest: SIM_SEEDS=9-3: want a range",
+		"SIM_SEEDS=9-3":     "simtest: SIM_SEEDS=9-3: want a count such as 500, a range",
 		"SIM_TIME=soon":     "simtest: SIM_TIME=soon: want a duration",
 		"SIM_PLAN=gone.yml": "simtest: cannot read a plan: open gone.yml: " + syscall.ENOENT.Error(),
 	} {

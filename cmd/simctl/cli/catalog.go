@@ -7,6 +7,7 @@ import (
 
 	"github.com/jedib0t/go-pretty/v6/text"
 
+	"distsim/internal/hunt/engine"
 	"distsim/scenarios"
 )
 
@@ -28,7 +29,7 @@ var protocols = []protocol{
 	{"locks: one holder at a time", []string{"lock", "lock-pause", "redlock"}},
 }
 
-// meanings says what each of scenarios.Problems is.
+// meanings says what each of engine.Problems is.
 var meanings = map[string]string{
 	"split-brain":        "two nodes lead at the same time",
 	"livelock":           "all nodes are busy, and nothing gets done",
@@ -123,7 +124,7 @@ func catalog(chosen []*scenarios.Scenario, asked string, width int) string {
 		s.add(family)
 		sections[problem] = s
 	}
-	for _, problem := range append(scenarios.Problems(), "") {
+	for _, problem := range append(engine.Problems(), "") {
 		b.WriteString(page.section(sectionTitle(problem, b.Len() > 0), sections[problem]))
 	}
 	return b.String() + page.legend()

@@ -12,6 +12,7 @@ import (
 	fields "distsim/internal/describe/values"
 	"distsim/internal/doubt"
 	"distsim/internal/explain/causes"
+	"distsim/internal/plan/planerr"
 	"distsim/internal/plan/planfile"
 	"distsim/internal/run"
 	"distsim/internal/shrink/minimize"
@@ -225,8 +226,8 @@ func (r *reply) result() (*run.Result, error) {
 // problemOf keeps the place in a plan that an error is about.
 func problemOf(err error) *problem {
 	p := &problem{Text: err.Error()}
-	var entry *faults.EntryError
-	var place *faults.PlaceError
+	var entry *planerr.EntryError
+	var place *planerr.PlaceError
 	var placed planfile.Placed
 	switch {
 	case errors.As(err, &entry):
@@ -244,5 +245,5 @@ func (p *problem) error() error {
 	if p.Path == nil {
 		return err
 	}
-	return &faults.PlaceError{Path: p.Path, Err: err}
+	return &planerr.PlaceError{Path: p.Path, Err: err}
 }
