@@ -116,7 +116,6 @@ type Program struct {
 	Name   string // for messages
 	Digest string // of its executable
 	Native bool
-	State  bool // it is compiled to report its state, and so cannot have counters
 	Source bool // it can be compiled again, with counters or for a debugger
 
 	Console bool // it talks through its standard streams, and not through sockets

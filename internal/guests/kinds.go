@@ -8,8 +8,7 @@ type Kinds struct {
 	Native  bool // native programs that do
 	Console bool // programs of either kind that talk through their standard streams, as Maelstrom's do
 
-	Uncounted bool `json:",omitempty"` // all servers that are Go guests have a State, so their functions cannot be ranked
-	Locking   bool `json:",omitempty"` // clients take locks
+	Locking bool `json:",omitempty"` // clients take locks
 }
 
 // KindsOf classifies the programs of some machines.

@@ -103,7 +103,6 @@ func (r *request) try() (*attempt, ending) {
 	account := &pulse.account
 	account.Hang = cmp.Or(max(r.opt.Shortcuts.Hang, 0), r.opt.Hang)
 	account.Audits = r.system.Audit != nil && r.rules.Has(semantics.RecordedFile)
-	account.Sampler, _ = r.opt.Observer.(guests.Sampler)
 	account.Debugger, _ = r.opt.Observer.(guests.Debugger)
 	account.Settings = r.settings
 	look, stop := r.look, func() {}

@@ -45,7 +45,6 @@ func (t *attempt) addGuests(r *Result) {
 		return
 	}
 	r.Guests = guests.KindsOf(machines)
-	r.Guests.Uncounted = areUncounted(machines)
 	r.Guests.Locking = slices.ContainsFunc(t.world.PeekHistory(), func(op history.Op) bool {
 		_, is := op.Input.(ops.Lock)
 		return is
@@ -58,17 +57,6 @@ func (t *attempt) addGuests(r *Result) {
 	}
 	r.Files = filesOf(machines, t.programs)
 	r.GuestWork = max(t.guard.Account().Work-guests.Spared(t.guard.Account().Shared.Work), 1)
-}
-
-// areUncounted is guests.Kinds.Uncounted.
-func areUncounted(machines []*guests.Machine) bool {
-	var compiled []guests.Program
-	for _, m := range machines {
-		if sim.NodeID(m.ID).IsServer() && m.Programs[0].Source {
-			compiled = append(compiled, m.Programs[0])
-		}
-	}
-	return compiled != nil && !slices.ContainsFunc(compiled, func(p guests.Program) bool { return !p.State })
 }
 
 // buildWith identifies this executable with some programs, however many nodes run each.

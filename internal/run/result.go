@@ -69,7 +69,7 @@ type Facts struct {
 	// GuestWork is what the guests of the run cost, as the number of trace records that take about as long to
 	// simulate. It is the same on every machine. 0: there are no guests.
 	GuestWork uint64
-	GoGuests  []sim.NodeID // the nodes that run only Go guests, which have source lines
+	GoGuests  []sim.NodeID // the nodes that run only Go guests
 
 	// CheckerWork is what the checkers cost beyond an ordinary check, in the same unit.
 	CheckerWork uint64

@@ -12,7 +12,7 @@ import (
 	"sync"
 	"testing"
 
-	"distsim/cmd/simctl/internal/explaineval/variants"
+	"distsim/.ci/explaineval/variants"
 	"distsim/internal/dev/testlevel"
 	"distsim/internal/files"
 	"distsim/internal/zoo"
@@ -85,7 +85,6 @@ func buildSwitched(t *testing.T, all []*zoo.Patch) map[string]string {
 		}
 	}
 	m, links := must(variants.NewMerger(originals)), map[string]string{}
-	m.NoProbes = true
 	for _, p := range all {
 		bug, err := m.AddPatch(must(p.Sources(dir)))
 		if err != nil {

@@ -43,7 +43,7 @@ func (s State) observed(plain *host.GoProgram) (*host.GoProgram, error) {
 	text, _ := json.Marshal(s) // it has only strings
 	target := plain.Target
 	target.State = string(text)
-	target.Counters, target.Report = false, nil // Go's cover tool ignores overlays
+	target.Report = nil // Go's cover tool ignores overlays
 	exe, err := host.Compile(target)
 	if err != nil {
 		return plain, err

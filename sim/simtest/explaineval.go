@@ -14,8 +14,8 @@ import (
 	"distsim/testdata/protocols/vr"
 )
 
-// Fixture returns a protocol of internal/fixtures as a go test with the Standard configuration runs it,
-// and that test's budgets. It exists only in the worker of cmd/simctl/internal/explaineval.
+// Fixture returns a protocol of testdata/protocols as a go test with the Standard configuration runs it,
+// and that test's budgets. It exists only in the worker of .ci/explaineval.
 func Fixture(name string) (s reduce.Subject, o triage.Options, ok bool) {
 	cfg := Standard()
 	cfg.Judge = Linearizable(spec.KV())

@@ -162,9 +162,9 @@ func (o *Outcome) footer(own files, notes string) string {
 	details := input + labelled("params", s.params)
 	switch {
 	case testing.Verbose() && s.shrunk:
-		about, details = "", "\n"+details+o.original(own, notes)+shown.details()+labelled("lines", s.lines)
+		about, details = "", "\n"+details+o.original(own, notes)+shown.details()
 	case testing.Verbose():
-		details = "\n" + details + shown.details() + labelled("lines", s.lines)
+		details = "\n" + details + shown.details()
 	case shown.report != "":
 		shown.browser += "   # or open " + filepath.Base(shown.report)
 	}

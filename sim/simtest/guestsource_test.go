@@ -3,24 +3,21 @@
 package simtest
 
 import (
-	"encoding/json"
 	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 
 	"distsim/internal/dev/sweep"
 	"distsim/internal/dev/testlevel"
-	"distsim/internal/explain/causes"
 )
 
 // tickets is a module with the service in testdata/tickets.
 type tickets struct{ debugged }
 
-// TestSweepSourceOfGuests uses coverage, source lines and Delve as the manual says. The parts share their builds.
+// TestSweepSourceOfGuests uses coverage and Delve as the manual says. The parts share their builds.
 func TestSweepSourceOfGuests(t *testing.T) {
 	sweep.Only(t)
 	t.Parallel()
@@ -32,7 +29,6 @@ func TestSweepSourceOfGuests(t *testing.T) {
 	app.source = app.mustRun(t, "cat store/main.go")
 	t.Run("cover", app.testCover)
 	found, _ := app.run(t, "SIM_SHRINK=2s go test -v -vet=off ./store -run Tickets")
-	t.Run("lines", func(t *testing.T) { app.testLines(t, submatch(t, found, `lines: +(.*)`)) })
 	t.Run("delve", func(t *testing.T) { app.testDelve(t, found) })
 	t.Run("continue", func(t *testing.T) {
 		app.continues(t, "go test -vet=off ./store -run SoldOut", "faults to 0.") // that panic needs none
@@ -70,22 +66,6 @@ func (a tickets) testCover(t *testing.T) {
 		t.Errorf("TestMain has run %d times, want once", n)
 	}
 	submatch(t, a.mustRun(t, "go tool cover -func c.out"), `(load)\s+100.0%\n.*next\s+0.0%`)
-}
-
-func (a tickets) testLines(t *testing.T, command string) {
-	list := submatch(t, a.mustRun(t, command+" --json --records 1000000"), `(?s)"functions": (.*)`)
-	var got []causes.Line
-	if err := json.NewDecoder(strings.NewReader(list)).Decode(&got); err != nil {
-		t.Fatal(err)
-	}
-	var names []string
-	for _, l := range got {
-		names = append(names, l.Func)
-	}
-	if slices.Sort(names); len(slices.Compact(names)) != 3 || !slices.Contains(names, "next") || got[0].File != "store/main.go" {
-		t.Errorf("want three functions of store/main.go, with next among them: %+v", got)
-	}
-	contains(t, (&causes.Unusual{Functions: got}).Text(0), "Functions to read first", "\n3. store/main.go:", " (next): ", "): this function ")
 }
 
 func (a tickets) testDelve(t *testing.T, found string) {

@@ -46,7 +46,6 @@ func TestSweepFromAnotherModule(t *testing.T) {
 	if a, b := hashLine(details), hashLine(again); a == "" || a != b {
 		t.Errorf("found with %q, replayed with %q", a, b)
 	}
-	contains(t, app.mustRun(t, submatch(t, details, `lines: +(.*)`)), "compiling with probes", "Unusual steps")
 	app.continues(t, "go test ./store", "Tested: the fault (!) is enough")
 
 	app.write(t, "careful")

@@ -30,7 +30,6 @@ func TestFailureLeavesAPlanThatReplaysIt(t *testing.T) {
 		"report:   testdata/sim/TestInChild/seed-1-small.html\n",
 		"browser:  go run -mod=mod distsim/cmd/simctl serve store/testdata/sim/TestInChild/seed-1-small.yaml\n",
 		"history:  go run -mod=mod distsim/cmd/simctl export --format porcupine -o history.html store/testdata/sim/TestInChild/seed-1-small.yaml\n",
-		"lines:    go run -mod=mod distsim/cmd/simctl explain --lines store/testdata/sim/TestInChild/seed-1-small.yaml\n",
 		"original: seed-1.yaml and seed-1.html in the same directory\n", ", seed 1\n", "trace hash ",
 	)
 	if n := strings.Count(first, "linearizable violated"); n != 1 {

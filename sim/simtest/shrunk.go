@@ -38,7 +38,6 @@ type small struct {
 	run    *run.Result // that is explained, with its records
 	shrunk bool        // false: it is the failed run itself
 	files  files       // of a shrunk run
-	lines  string      // the command that adds source lines
 	params string      // that shrinking has changed
 	brief  bool        // the steps are of code that the test's author has not written, and are left out
 
@@ -135,9 +134,6 @@ func (r *runner) small(t testing.TB, o *Outcome, file string, budget time.Durati
 	}
 	original := file
 	file = cmp.Or(out.files.plan, file)
-	if !o.Result.Guests.Any() || len(f.Small.GoGuests) > 0 && !f.Small.Guests.Uncounted {
-		out.lines = r.site.explainLines(file)
-	}
 	out.unfinished, out.resume = r.site.unfinished(&f.Unfinished, file)
 	if out.shrunk {
 		out.unfinished += shrunk.Another(f.Search, r.site.fromRoot(original), r.site.fromRoot(file)).String()
@@ -186,7 +182,7 @@ func (r *runner) steps(t testing.TB, o *Outcome, budget time.Duration, isShrunk 
 			late = deadline(t) // a slow search must not cost the explanation too
 			return small, err
 		},
-		AroundRanking: func(_ *triage.Failure, rank analysis.Rank) (unusual *causes.Unusual) {
+		AroundRanking: func(rank analysis.Rank) (unusual *causes.Unusual) {
 			apart(func() { unusual = rank() }) // ranking skips steps, which an assertion of the test may not survive
 			return unusual
 		},

@@ -30,10 +30,6 @@ type explainFlags struct {
 	json    bool
 	format  string
 	steps   bool
-
-	lines   bool
-	skip    []string
-	ranking string // in the simctl with probes: the file to write its ranking to
 }
 
 func (a *app) explain() *cobra.Command {
@@ -62,14 +58,8 @@ sources; a revision is built in a temporary folder. For a scenario it can also b
 without the bug, or a scenario that differs only in the fix. If the listed operations fail
 there too, the bug may be in the clients, and --keep-clients is tried.
 
---lines instruments the code under test, and lists the most unusual steps with their statistics.
-If one stands out, it gets up to two source lines that it executed. The bug is usually in
-another function. It needs the go command and the sources.
-
-With guests, --lines names three functions of the Go guests.
-
-Exit status: 0 explained, 1 the run passes or does not violate --property, 2 usage error,
-nothing to compare with, or no instrumented build, 130 interrupted.`,
+Exit status: 0 explained, 1 the run passes or does not violate --property, 2 usage error
+or nothing to compare with, 130 interrupted.`,
 		Example: `  simctl explain failures/raft-57.yaml
   simctl explain stale-read --seed 1
   simctl explain stale-read --seed 1 -o small.yaml     also save the shrunk plan
@@ -98,10 +88,6 @@ nothing to compare with, or no instrumented build, 130 interrupted.`,
 	cmd.Flags().StringVar(&f.format, "format", "text", "text, json, or mermaid: a sequence diagram of the steps")
 	cmd.Flags().BoolVar(&f.keepClients, "keep-clients", false, keepClientsUsage)
 	f.records.add(cmd)
-	cmd.Flags().BoolVar(&f.lines, "lines", false, "instrument the code, and name source lines that the most unusual step executed")
-	cmd.Flags().StringSliceVar(&f.skip, "lines-skip", nil, "with --lines: leave out these `PACKAGES`, such as nodes/wal/...")
-	cmd.Flags().StringVar(&f.ranking, "probed-ranking", "", "")
-	cmd.Flags().Lookup("probed-ranking").Hidden = true
 	a.addBudget(cmd)
 	return cmd
 }
@@ -114,15 +100,8 @@ func (f *explainFlags) check(cmd *cobra.Command) error {
 		return fmt.Errorf("--format %s: want text, json or mermaid", f.format)
 	case f.out == standardOutput && (f.json || f.format != "text"):
 		return errors.New("--out: the explanation in that format also goes to standard output; name a file")
-	case len(f.skip) > 0 && !f.lines:
-		return errors.New("--lines-skip applies to source lines; add --lines")
 	case f.json:
 		f.format = "json"
-	case f.lines && f.format == "mermaid":
-		return errors.New("--lines: a diagram has no source lines; use --format text or json")
-	}
-	if f.lines {
-		f.probes = &subject.Probes{Skip: f.skip}
 	}
 	return nil
 }
@@ -169,26 +148,15 @@ func (a *app) reportExplained(r *failure.Report, f *explainFlags) (err error) {
 	if doc.Continue, err = r.Continue("explain"); err != nil {
 		return err
 	}
-	switch err = cmp.Or(a.showExplained(doc, f.format), a.ctx.Err()); {
-	case err == nil && r.NoLines != nil:
-		return in("--lines", r.NoLines)
-	case err == nil && r.Against != nil && r.Against.Problem != "":
+	err = cmp.Or(a.showExplained(doc, f.format), a.ctx.Err())
+	if err == nil && r.Against != nil && r.Against.Problem != "" {
 		return fmt.Errorf("--against %s: %s", r.Against.Other, r.Against.Problem)
-	case err == nil && doc.of.Probed() && !hasLines(r.Why.Unusual):
-		doc.of.Env.Notef("note: no source line stands out; start with the handlers of the steps above")
 	}
 	return err
 }
 
-func hasLines(u *causes.Unusual) bool {
-	return u != nil && (len(u.Functions) > 0 || slices.ContainsFunc(u.Steps, func(s causes.UnusualStep) bool { return len(s.Lines) > 0 }))
-}
-
 // explainPlan is the command.
 func (a *app) explainPlan(file *subject.Plan, f *explainFlags, compare bool) (err error) {
-	if f.ranking != "" {
-		return failure.RankForParent(file, f.property, f.ranking)
-	}
 	o := failure.Options{Explain: true, Rank: f.format != "mermaid", TextOnly: f.format == "text"}
 	if compare {
 		if o.Against, err = file.At(a.ctx, f.against); err != nil {
@@ -228,7 +196,7 @@ func (a *app) showExplained(x *explained, format string) error {
 	if x.Params != nil {
 		a.paragraph("params: " + printable(x.Params.String()))
 	}
-	if x.Debug != "" && (a.verbose || x.of.Probed()) {
+	if x.Debug != "" && a.verbose {
 		a.out.printf("debug:  %s\n", printable(x.Debug))
 	}
 	a.showNext(x)
@@ -250,7 +218,7 @@ func (a *app) showExplanation(x *explained) {
 		a.out.printf("\n%s", steps)
 	}
 	switch {
-	case x.of.Probed() || a.verbose && x.Account == nil:
+	case a.verbose && x.Account == nil:
 		a.out.printf("%s", x.Unusual.Text(width))
 	case a.verbose && x.Unusual != nil:
 		a.out.printf("%s", (&causes.Unusual{Steps: x.Unusual.Hints}).Text(width))

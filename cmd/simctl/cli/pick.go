@@ -19,9 +19,8 @@ type pickFlags struct {
 	shape shape
 	test  string
 
-	needs  subject.Feature
-	probes *subject.Probes
-	kept   string
+	needs subject.Feature
+	kept  string
 }
 
 func (f *pickFlags) add(cmd *cobra.Command, what string) {
@@ -35,7 +34,7 @@ func (f *pickFlags) add(cmd *cobra.Command, what string) {
 // picked is the plan that a user means: a file, or the seed of a scenario or of a go test.
 func (a *app) picked(cmd *cobra.Command, args []string, f *pickFlags) (*subject.Plan, error) {
 	ref := a.env.Ref(args, f.test)
-	ref.Seed, ref.Set, ref.Drawn, ref.Needs, ref.Probes = uint64(f.seed), scenarios.Values(f.set), f.shape == drawnShape, f.needs, f.probes
+	ref.Seed, ref.Set, ref.Drawn, ref.Needs = uint64(f.seed), scenarios.Values(f.set), f.shape == drawnShape, f.needs
 	ref.Kept = f.kept
 	if ref.File != "" && (cmd.Flags().Changed("seed") || len(f.set) > 0 || cmd.Flags().Changed("shape")) {
 		return nil, fmt.Errorf("%s already sets the seed and the parameters; edit it, or omit --seed, --set and --shape", ref.File)

@@ -74,7 +74,6 @@ func TestMessagesNameWhatWasTyped(t *testing.T) {
 	const plan = " failures/echo-node-1.yaml"
 	in.prints(testNode+"-w echo --no-explain", 1, "hunt echo: ", "replay: simctl replay"+plan)
 	in.prints("replay --node n0"+plan, 0, "Exact replay")
-	in.prints("explain --lines"+plan, 2, "a Maelstrom program has no probes")
 	in.prints("explain --against HEAD"+plan, 2, "SIM_BIN=OTHER-PROGRAM")
 	in.prints("fixed --against HEAD"+plan, 2, "for a Maelstrom program, run 'simctl shrink'")
 	in.write("other.py", "pass\n")

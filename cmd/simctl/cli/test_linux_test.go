@@ -109,7 +109,6 @@ func TestComposeFailureFromItsSeedToAnEdit(t *testing.T) {
 	}
 	in.prints("hunt "+small+" --out again --html pages", 1, strings.Replace(plan, "failures", "again", 1))
 	in.mode("pages/index.html")
-	in.prints("explain --lines "+small, 2, "leave it out")
 	in.prints("explain --against HEAD "+small, 2, "simctl diff")
 	in.prints("fixed --against HEAD "+small, 2, "simctl shrink")
 	in.prints("replay --break 5 "+small, 2, "with -i")

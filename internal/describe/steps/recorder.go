@@ -13,7 +13,6 @@ import (
 	"strings"
 
 	"distsim/sim"
-	"distsim/sim/run/probe"
 )
 
 // Step is one call of a node's handler.
@@ -29,8 +28,7 @@ type Step struct {
 	Sent          []Message // the first of each type
 
 	Wrote, Synced bool
-	Unsynced      bool    // it wrote, and the machine crashed before any later sync was complete
-	Sites         []int32 // the probes that it passed, if they are recorded
+	Unsynced      bool // it wrote, and the machine crashed before any later sync was complete
 }
 
 // Message is a message, a timer's key or a boot.
@@ -42,9 +40,8 @@ type Message struct {
 
 // Options select what a run records.
 type Options struct {
-	Until  sim.Time // later steps are not recorded; negative: none is
-	Skip   uint64   // the record of a step that the node does not get to handle; 0: none
-	Probes bool     // record the probes of an instrumented build
+	Until sim.Time // later steps are not recorded; negative: none is
+	Skip  uint64   // the record of a step that the node does not get to handle; 0: none
 }
 
 // Recorder is a sim.Observer for one run at a time.
@@ -181,9 +178,6 @@ func (r *Recorder) BeginStep(seq uint64, n sim.Node, msg sim.Message) bool {
 		s.Before = r.viewBefore(s, m.last)
 	}
 	m.last = s
-	if r.o.Probes {
-		probe.Begin()
-	}
 	return true
 }
 
@@ -194,7 +188,7 @@ func (r *Recorder) next() *Step {
 		r.steps[n] = &Step{}
 	}
 	s := r.steps[n]
-	*s = Step{Before: s.Before, After: s.After, Got: s.Got, Sent: s.Sent[:0], Sites: s.Sites[:0]}
+	*s = Step{Before: s.Before, After: s.After, Got: s.Got, Sent: s.Sent[:0]}
 	return s
 }
 
@@ -234,9 +228,7 @@ func (r *Recorder) EndStep(completed bool) {
 	if s == nil {
 		return
 	}
-	if r.running = nil; r.o.Probes {
-		s.Sites = append(s.Sites, probe.End()...)
-	}
+	r.running = nil
 	if !completed {
 		s.After = append(s.After[:0], s.Before...)
 		return

@@ -7,10 +7,6 @@ type Unusual struct {
 
 	// With RankOptions.Shown, Hints are the three most unusual steps that the outline lacks. Steps may have them too.
 	Hints []UnusualStep `json:"hints,omitempty"`
-
-	// With RankOptions.Lines, Go guests get a line in each of up to three functions, the likeliest first.
-	Functions   []Line `json:"functions,omitempty"`
-	NoFunctions string `json:"no_functions,omitempty"` // why they could not be ranked
 }
 
 // UnusualStep is one call of a node's handler, or a log line or message of a guest, with what is unusual about it.
@@ -27,20 +23,10 @@ type UnusualStep struct {
 	Ordinary Count `json:"ordinary_steps"` // of the steps of this handler in passing runs of other seeds
 
 	OrdinaryRuns Count `json:"ordinary_runs"` // of those runs
-
-	Lines []Line `json:"lines,omitempty"` // only from a build with probes, and only if the evidence is strong
 }
 
 // Count is how many runs or steps have a property, of how many.
 type Count struct {
 	With int `json:"with"`
 	Of   int `json:"of"`
-}
-
-// Line is a place in the source code that an unusual step executed.
-type Line struct {
-	File string `json:"file"`
-	Line int    `json:"line"`
-	Func string `json:"function"`
-	Text string `json:"text"` // such as "m.Term < r.term is false"; in Unusual.Functions, why it is listed
 }

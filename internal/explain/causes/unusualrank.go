@@ -17,7 +17,6 @@ import (
 // RankOptions bound a ranking.
 type RankOptions struct {
 	Budget uint64      // about as much work as simulating this many trace records; 0: 5 million, or 8 million with guests
-	Lines  bool        // use the probes of an instrumented build, if this is one; compile Go guests with counters
 	Stop   func() bool // asked between runs; nil: never
 	Shown  []uint64    // from [Explanation.Shown]; nil: there are no Unusual.Hints
 }
@@ -30,13 +29,12 @@ func Rank(s reduce.Subject, failing *run.Result, property string, o RankOptions)
 		o.Stop = func() bool { return false }
 	}
 	var ranked []rank.Step
-	var source rank.Source
 	var ok bool
 	s = s.BriefFor(failing)
-	bounds := rank.Options{Property: property, Budget: cmp.Or(o.Budget, defaultBudget), Lines: o.Lines, Stop: o.Stop, Shown: o.Shown}
+	bounds := rank.Options{Property: property, Budget: cmp.Or(o.Budget, defaultBudget), Stop: o.Stop, Shown: o.Shown}
 	if failing.Guests.Sockets() {
 		bounds.Budget = cmp.Or(o.Budget, guestBudget/2)
-		ranked, source, ok = rank.Guests(s, failing, bounds)
+		ranked, ok = rank.Guests(s, failing, bounds)
 	} else {
 		ranked, ok = rank.Rank(s, failing.Plan, bounds)
 	}
@@ -55,22 +53,12 @@ func Rank(s reduce.Subject, failing *run.Result, property string, o RankOptions)
 		if step.Text == "" {
 			step.Text = stepText(failing.Trace, clocks, record, r.Changes)
 		}
-		for _, l := range r.Lines {
-			step.Lines = append(step.Lines, Line{File: l.File, Line: l.Line, Func: l.Func, Text: rank.Describe(l)})
-		}
 		names.Replace(&step.Text, &step.Reason)
 		if r.Hint {
 			u.Hints = append(u.Hints, step)
 		} else {
 			u.Steps = append(u.Steps, step)
 		}
-	}
-	for _, f := range source.Suspects {
-		names.Replace(&f.Reason)
-		u.Functions = append(u.Functions, Line{File: f.File, Line: f.Line, Func: f.Name, Text: f.Reason})
-	}
-	if source.Err != nil {
-		u.NoFunctions = source.Err.Error()
 	}
 	return u
 }

@@ -8,10 +8,10 @@ import (
 	"distsim/internal/text/phrase"
 )
 
-// Text is an empty line, a heading and two lines for each step, and likewise one for each function; "" if there are
-// none. With a width above 0, longer lines are wrapped.
+// Text is an empty line, a heading and two lines for each step; "" if there are none.
+// With a width above 0, longer lines are wrapped.
 func (u *Unusual) Text(width int) string {
-	if u == nil {
+	if u == nil || len(u.Steps) == 0 {
 		return ""
 	}
 	var b strings.Builder
@@ -22,16 +22,8 @@ func (u *Unusual) Text(width int) string {
 		}
 		b.WriteString(first + strings.Join(lines, "\n"+strings.Repeat(" ", len(first)+2)) + "\n")
 	}
-	if len(u.Steps) > 0 {
-		b.WriteString("\n")
-		u.writeSteps(line)
-	}
-	if len(u.Functions) > 0 {
-		b.WriteString("\nFunctions to read first (hints, not proven causes):\n")
-	}
-	for i, f := range u.Functions {
-		line(fmt.Sprintf("%d. ", i+1), fmt.Sprintf("%s:%d (%s): %s", f.File, f.Line, f.Func, f.Text))
-	}
+	b.WriteString("\n")
+	u.writeSteps(line)
 	return b.String()
 }
 
@@ -50,7 +42,7 @@ func (u *Unusual) writeSteps(line func(first, text string)) {
 			s.Text += fmt.Sprintf(" (step %d)", s.Step)
 		}
 		line(fmt.Sprintf("%d. ", i+1), fmt.Sprintf("%s #%d %s", strings.TrimSpace(clock(s.AtNS)), s.Record, s.Text))
-		line("   ", s.Reason+"; "+s.evidence()+s.where())
+		line("   ", s.Reason+"; "+s.evidence())
 	}
 }
 
@@ -82,16 +74,4 @@ func (c Count) share(what string) string {
 		return fmt.Sprintf("all %s %s", phrase.Thousands(c.Of), what)
 	}
 	return fmt.Sprintf("%s of %s %s", phrase.Thousands(c.With), phrase.Thousands(c.Of), what)
-}
-
-// where names the source lines, if there are any.
-func (s *UnusualStep) where() string {
-	var places []string
-	for _, l := range s.Lines {
-		places = append(places, fmt.Sprintf("%s:%d (%s)", l.File, l.Line, l.Func))
-	}
-	if len(places) == 0 {
-		return ""
-	}
-	return "; see " + strings.Join(places, ", ")
 }

@@ -7,12 +7,11 @@ import (
 
 func TestUnusualText(t *testing.T) {
 	step := UnusualStep{AtNS: 700e6, Record: 126, Text: "n2 handles Vote from n1", Reason: "set role to \x1bleader",
-		Failing: Count{50, 50}, Passing: Count{2, 80}, Ordinary: Count{0, 20_000}, OrdinaryRuns: Count{0, 40},
-		Lines: []Line{{File: "vote.go", Line: 7, Func: "node.onVote"}}}
+		Failing: Count{50, 50}, Passing: Count{2, 80}, Ordinary: Count{0, 20_000}, OrdinaryRuns: Count{0, 40}}
 	want := `
 Unusual steps (hints from other runs, not proven causes):
 1. 0.700s #126 n2 handles Vote from n1
-   set role to \x1bleader; in all 50 failing runs, 2 of 80 similar passing runs, none of 20,000 ordinary steps; see vote.go:7 (node.onVote)
+   set role to \x1bleader; in all 50 failing runs, 2 of 80 similar passing runs, none of 20,000 ordinary steps
 `
 	if got := (&Unusual{Steps: []UnusualStep{step}}).Text(0); got != want {
 		t.Errorf("got %s\nwant %s", got, want)

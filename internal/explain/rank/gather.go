@@ -75,7 +75,6 @@ type outcome struct {
 // run runs a plan, and records its steps up to the failure.
 func (e *evidence) run(plan faults.Plan, o steps.Options) (out outcome) {
 	opt := run.Options{World: e.world, Property: e.only, MaxRecords: e.maxLen}
-	o.Probes = e.Lines
 	if e.recorder.Start(o); o.Until != never || o.Skip != 0 {
 		opt.Observer = e.recorder
 	}

@@ -29,41 +29,23 @@ type guestRun struct {
 	end   uint64 // the record of its violation, or its last
 }
 
-// Source is what Options.Lines adds for guests.
-type Source struct {
-	Suspects []Suspect // in distinct functions, the likeliest first
-	Err      error     // why there are none
-}
-
 // Guests is [Rank] for a run with guests that has kept its records. Its steps are log lines and messages.
-func Guests(s reduce.Subject, failing *run.Result, o Options) (steps []Step, source Source, ok bool) {
+func Guests(s reduce.Subject, failing *run.Result, o Options) ([]Step, bool) {
 	judge := reduce.NewJudge(s, failing, o.Property)
 	seen, fails := judge.Seen(failing)
 	if !fails {
-		return nil, source, false
+		return nil, false
 	}
-	own := guestRun{failing, failsNearby, seen.Records}
-	logs := newLogTable(own)
-	var code *codeTable
-	if o.Lines {
-		code, s, source.Err = newCodeTable(s, own)
-	}
-	if len(logs.own) == 0 && code == nil { // there is nothing to rank
-		return nil, source, !o.Stop()
+	logs := newLogTable(guestRun{failing, failsNearby, seen.Records})
+	if len(logs.own) == 0 { // there is nothing to rank
+		return nil, !o.Stop()
 	}
 	others := o
 	others.Stop = func() bool {
-		return o.Stop() || code == nil && logs.total.passing()+logs.total[ordinary] >= vainRuns && len(logs.unusual()) == 0
+		return o.Stop() || logs.total.passing()+logs.total[ordinary] >= vainRuns && len(logs.unusual()) == 0
 	}
-	otherGuestRuns(s, judge, failing, others, func(r guestRun) {
-		if logs.add(r); code != nil {
-			code.add(r)
-		}
-	})
-	if steps = logs.unusual(); code != nil {
-		source.Suspects = code.suspects(own, o.Property, steps)
-	}
-	return steps, source, !o.Stop()
+	otherGuestRuns(s, judge, failing, others, logs.add)
+	return logs.unusual(), !o.Stop()
 }
 
 // otherGuestRuns visits distinct runs to compare with, until the budget is spent: the plan without each of its faults,
@@ -72,7 +54,7 @@ func otherGuestRuns(s reduce.Subject, judge *reduce.Judge, failing *run.Result, 
 	plan := failing.Plan.Clone()
 	plan.Expect = nil
 	work, hashes := uint64(0), map[uint64]bool{failing.Hash: true}
-	trivial := len(plan.Faults) == 0 && len(plan.Overrides) == 0 && !o.Lines
+	trivial := len(plan.Faults) == 0 && len(plan.Overrides) == 0
 	compare := func(p faults.Plan, ifFails, ifPasses class) {
 		if work+failing.Work() > o.Budget || o.Stop() {
 			return

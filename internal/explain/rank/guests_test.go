@@ -27,7 +27,7 @@ func TestGuestsAreRerunOnlyWhileThatCanTellSomething(t *testing.T) {
 	}}
 	o := Options{Property: "exit", Budget: 1_000_000, Stop: func() bool { return false }}
 
-	if _, _, ok := Guests(s, failing, o); !ok || runs != 0 {
+	if _, ok := Guests(s, failing, o); !ok || runs != 0 {
 		t.Errorf("without log lines and messages: got %v after %d runs, want true after none", ok, runs)
 	}
 	for _, c := range []struct{ passing, want int }{{0, 3 * trivialRounds}, {5, 3 * maxGuestRounds}} {

@@ -23,11 +23,11 @@ type pattern struct {
 	tally
 }
 
-// group sorts the meaningful facts into groups. A mixed one is left out, since it may be from another turn of a loop than the effect.
+// group sorts the meaningful facts into groups.
 func (t *table) group() (all []*group) {
 	seed, byHash := maphash.MakeSeed(), map[uint64][]*group{} // the hash only speeds up the search
 	for _, f := range t.facts {
-		if f.mixed || f.topic != site && (!f.meaningful() || !slices.Contains(t.questions, f.question)) {
+		if !f.meaningful() || !slices.Contains(t.questions, f.question) {
 			continue
 		}
 		rows := t.column(f)
@@ -51,7 +51,7 @@ func (t *table) group() (all []*group) {
 
 // isCondition reports whether a fact can follow "although".
 func (f *fact) isCondition() bool {
-	return f.topic < firstEffect || f.topic == site || f.topic == disk && f.answer != writeAndSync
+	return f.topic < firstEffect || f.topic == disk && f.answer != writeAndSync
 }
 
 // isEffect reports whether a fact says what a step did.

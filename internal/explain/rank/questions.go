@@ -38,7 +38,6 @@ const (
 	erased       // whether a crash undid the step's change of a field
 	unsynced     // whether a crash came before its write was synced
 	acts         // whether it changed or sent anything
-	site         // whether it passed a probe
 
 	topics
 	firstEffect = change
@@ -61,7 +60,7 @@ const (
 // question is something to ask about each step of one handler. An answer that the failing run gives is a fact.
 type question struct {
 	topic  topic
-	a, b   int // indices of the fields, or of the arrival or probe
+	a, b   int // indices of the fields, or of the arrival
 	fa, fb *steps.Field
 	sent   *steps.Schema // for topics about a message that the step sent
 

@@ -16,14 +16,12 @@ import (
 	"distsim/internal/describe/steps"
 	"distsim/internal/shrink/reduce"
 	"distsim/sim"
-	"distsim/sim/run/probe"
 )
 
 // Options say what to rank, and bound the work.
 type Options struct {
 	Property string      // that the plan violates
 	Budget   uint64      // about as much work as simulating this many trace records
-	Lines    bool        // use the probes of an instrumented build
 	Stop     func() bool // asked between runs; if it returns true, there is no result
 	Shown    []uint64    // the records of the steps that an outline has; nil: there are no hints
 }
@@ -41,8 +39,6 @@ type Step struct {
 	Failing, Passing Count // runs that have a step like it
 	OrdinaryRuns     Count // likewise, of the passing runs of other seeds
 	Ordinary         Count // steps of the same handler in those runs
-
-	Lines []probe.Site // the likeliest first; empty unless the evidence is strong
 }
 
 // Count is how many of a number of runs or steps have a pattern.
@@ -58,7 +54,6 @@ func Longest(budget uint64) uint64 { return budget / 40 }
 // false if it was stopped, or the plan does not fail within a length that the budget allows.
 func Rank(s reduce.Subject, plan faults.Plan, o Options) ([]Step, bool) {
 	plan.Expect = nil
-	o.Lines = o.Lines && len(probe.Sites()) > 0
 	e := &evidence{Options: o, subject: s, plan: plan, judge: reduce.NewJudgeOf(s, o.Property), only: o.Property, world: sim.New(sim.Config{}),
 		recorder: steps.NewRecorder(), maxLen: Longest(o.Budget), byKey: map[handlerKey]*table{}, hashes: map[uint64]bool{}}
 	if !e.describe() {
@@ -78,12 +73,8 @@ func Rank(s reduce.Subject, plan faults.Plan, o Options) ([]Step, bool) {
 	var out []Step
 	hints := e.hints(all)
 	order(all)
-	strong := leaders(all)
-	for i, c := range all[:min(top, len(all))] {
+	for _, c := range all[:min(top, len(all))] {
 		out = append(out, e.report(c))
-		if i < strong && e.total.failing() > 1 {
-			out[i].Lines = e.lines(c)
-		}
 	}
 	return append(out, hints...), true
 }
@@ -116,16 +107,6 @@ func order(all []*candidate) {
 			}
 		}
 	}
-}
-
-// leaders is how many steps are clearly ahead of all others: one, two, or none.
-func leaders(ordered []*candidate) int {
-	for n := 1; n < top && n <= len(ordered); n++ {
-		if n == len(ordered) || ordered[n].score <= ordered[n-1].score-clearLead {
-			return n
-		}
-	}
-	return 0
 }
 
 // candidate is a step of the failing run, with its best pattern.

@@ -9,11 +9,9 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/internal/describe/steps"
 	"distsim/internal/run"
 	"distsim/internal/shrink/reduce"
 	"distsim/sim"
-	"distsim/sim/run/probe"
 )
 
 type update struct{ Version int }
@@ -98,25 +96,6 @@ func TestTheStepThatGoesBackIsFirst(t *testing.T) {
 		if strings.Contains(s.Reason, "beats") && 2*s.Passing.With > s.Passing.Of && 3*s.Ordinary.With > s.Ordinary.Of {
 			t.Errorf("a step that passing runs have too is called unusual: %+v", s)
 		}
-	}
-}
-
-func TestAConditionWithBothOutcomesInOneStepIsNoReason(t *testing.T) {
-	first := probe.Register([]probe.Site{{Kind: probe.True}, {Kind: probe.False}, {Kind: probe.True}, {Kind: probe.False}})
-	loops := &step{Step: &steps.Step{State: &steps.Schema{}, Sites: []int32{first + 1, first, first + 2}}}
-	loops.Got.Schema = &steps.Schema{}
-	table := newTable([]*step{loops})
-	table.add(loops, 0, failsNearby)
-	var reasons []int32
-	for _, g := range table.group() {
-		for _, f := range g.facts {
-			if f.topic == site {
-				reasons = append(reasons, int32(f.a))
-			}
-		}
-	}
-	if want := []int32{first + 2}; !reflect.DeepEqual(reasons, want) {
-		t.Errorf("the probes %v can be reasons, want %v", reasons, want)
 	}
 }
 

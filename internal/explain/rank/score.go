@@ -7,7 +7,7 @@ import (
 )
 
 // Scores are logarithms of odds, in hundredths. The weights in this file were fitted to the zoo and the
-// fixtures by logistic regression, and rounded; cmd/simctl/internal/explaineval measures the result.
+// fixtures by logistic regression, and rounded; .ci/explaineval measures the result.
 // Do not fit them to the held-out bugs.
 
 // weigh scores a pattern. Terms that are the same for all patterns of a run do not affect the order.
@@ -89,7 +89,6 @@ func (e *evidence) prior(i int) int {
 const (
 	ifSpare       = -70  // the run fails just as well without the step
 	ifSameHandler = -100 // for each step of the same handler that is reported before it
-	clearLead     = 100  // over all other steps, from which the evidence counts as strong
 )
 
 // surprise is -log2 of the share with/of, in hundredths. Half a case is added, so that it is finite.

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"distsim/internal/describe/steps"
-	"distsim/sim/run/probe"
 )
 
 // class says how a run relates to the failing one.
@@ -34,7 +33,6 @@ type fact struct {
 	*question
 	answer int64
 	column int
-	mixed  bool // of a probe: one step of the failing run has found its condition both true and false, as in a loop
 }
 
 // handlerKey tells apart the code that steps run: the type of node, and the type of message.
@@ -51,7 +49,6 @@ type table struct {
 	own       []*step // the handler's steps in the failing run; they are the first rows
 	questions []*question
 	facts     []*fact
-	sites     map[int32]int // the column of each probe
 
 	groups   []*group // set when the table is complete
 	blocks   []block
@@ -68,7 +65,7 @@ type block struct {
 
 // newTable finds the facts of a handler's steps in the failing run.
 func newTable(own []*step) *table {
-	t := &table{own: own, sites: map[int32]int{}}
+	t := &table{own: own}
 	add := func(q *question, answer int64) {
 		f := &fact{question: q, answer: answer, column: len(t.facts)}
 		t.facts, q.facts = append(t.facts, f), append(q.facts, f)
@@ -81,20 +78,6 @@ func newTable(own []*step) *table {
 		}
 		if q.large, q.matches = 0, 0; len(q.facts) > 0 {
 			t.questions = append(t.questions, q)
-		}
-	}
-	for _, s := range own {
-		for _, id := range s.Sites {
-			if _, known := t.sites[id]; !known {
-				t.sites[id] = len(t.facts)
-				add(&question{topic: site, a: int(id)}, yes)
-			}
-		}
-		for _, id := range s.Sites {
-			if probe.Sites()[id].Kind == probe.True && slices.Contains(s.Sites, id+1) {
-				t.facts[t.sites[id]].mixed = true
-				t.facts[t.sites[id+1]].mixed = true
-			}
 		}
 	}
 	return t
@@ -125,11 +108,6 @@ func (t *table) add(s *step, run int, c class) {
 			if f := q.fact(answer); f != nil {
 				b.words[f.column] |= bit
 			}
-		}
-	}
-	for _, id := range s.Sites {
-		if column, ok := t.sites[id]; ok {
-			b.words[column] |= bit
 		}
 	}
 	if c == failsApart {

@@ -9,7 +9,6 @@ import (
 
 	"distsim/internal/describe/steps"
 	"distsim/sim"
-	"distsim/sim/run/probe"
 )
 
 // reason puts a pattern into words, with the values of this step: "set role to leader although Vote.Term < term (1 < 3)".
@@ -19,7 +18,7 @@ func (c *candidate) reason() string {
 	if effect == nil {
 		effect = c.implied(p.condition)
 	}
-	if effect == condition || effect != nil && condition != nil && p.effect == p.condition && condition.topic == site {
+	if effect == condition {
 		condition = nil
 	}
 	switch {
@@ -36,7 +35,7 @@ func (c *candidate) implied(condition *group) *fact {
 	var best *group
 	for _, g := range c.pattern.table.groups {
 		f := clearest(g, (*fact).isEffect)
-		if f != nil && f.topic != site && !f.isOmission() && condition.rows.within(g.rows) && (best == nil || g.tally.elsewhere() < best.tally.elsewhere()) {
+		if f != nil && !f.isOmission() && condition.rows.within(g.rows) && (best == nil || g.tally.elsewhere() < best.tally.elsewhere()) {
 			best = g
 		}
 	}
@@ -45,7 +44,7 @@ func (c *candidate) implied(condition *group) *fact {
 
 // byClarity orders the topics from the easiest to understand.
 var byClarity = []topic{erased, unsynced, restored, messageToState, arrival, newValue, sentValue, sends, change, newOrder, sentToState, sentToGot,
-	newToMessage, disk, acts, sinceAsked, messageValue, stateValue, stateToState, sinceSent, site}
+	newToMessage, disk, acts, sinceAsked, messageValue, stateValue, stateToState, sinceSent}
 
 // clearest is the fact of a group that a reader will understand best; nil if none fits.
 func clearest(g *group, fits func(*fact) bool) (best *fact) {
@@ -62,9 +61,6 @@ func clearest(g *group, fits func(*fact) bool) (best *fact) {
 
 func (f *fact) obscurity() int {
 	n := 2 * slices.Index(byClarity, f.topic)
-	if f.topic == site {
-		return 1000 + int(probe.False-probe.Sites()[f.a].Kind)/2
-	}
 	for _, field := range []*steps.Field{f.fa, f.fb} {
 		if field != nil && !field.View {
 			n += 1 + 3*max(0, field.Nesting()-1)
@@ -109,7 +105,7 @@ func (c *candidate) condition(f *fact) string {
 		return fmt.Sprintf("%s had %s%s since %s", c.name(f.fa), f.moved(), f.fromTo(c.asked.After, c.Before), since)
 	case sinceSent:
 		return fmt.Sprintf("the sender's %s had %s%s since it sent the message", c.name(f.fa), f.moved(), f.fromTo(c.Origin.After, c.senderNow.After))
-	case disk, site:
+	case disk:
 		return "it " + c.effect(f)
 	}
 	return c.comparison(f)
@@ -143,25 +139,9 @@ func (c *candidate) effect(f *fact) string {
 		return fmt.Sprintf("made a change of %s%s that a crash undid", c.name(f.fa), f.fromTo(c.Before, c.After))
 	case unsynced:
 		return "made a write that was not synced before a crash"
-	case acts:
+	default: // acts
 		return [...]string{no: "changed and sent nothing", yes: "changed or sent something"}[f.answer]
 	}
-	return Describe(probe.Sites()[f.a])
-}
-
-// Describe says what a step did at a probe.
-func Describe(s probe.Site) string {
-	switch s.Kind {
-	case probe.True:
-		return "found " + s.Text + " true"
-	case probe.False:
-		return "found " + s.Text + " false"
-	case probe.Case:
-		return "took the case " + s.Text
-	case probe.Loop:
-		return "entered a loop of " + s.Func
-	}
-	return "called " + s.Func
 }
 
 func (f *fact) operator() string {

@@ -29,13 +29,12 @@ type Target struct {
 	Atomics bool // stalls can fall before the atomic operations of all packages but the standard ones
 	Leaks   bool // see hooks.Leaks
 
-	Overlay   string // see suite.Target; not with Counters
-	State     string // a rewrite.State as JSON, which the program reports; not with Overlay or Counters
+	Overlay   string // see suite.Target; not with Report
+	State     string // a rewrite.State as JSON, which the program reports; not with Overlay or Report
 	LinkFlags string // as -ldflags takes them
 
-	Unoptimized bool // with DWARF: the program's own packages keep their variables, and are still inlined
-	Counters    bool // for coverage, in the packages of Report, or else in the program's own
-	Report      *cover.Report
+	Unoptimized bool          // with DWARF: the program's own packages keep their variables, and are still inlined
+	Report      *cover.Report // adds coverage counters to its packages; may be nil
 }
 
 // An Executable is a guest. It stays open until this process ends.
@@ -46,8 +45,8 @@ type Executable struct {
 
 	OldSDK bool // it has an Antithesis SDK that needs cgo, which is therefore disabled
 
-	Coverage *cover.Program   // with Counters
-	Packages []guests.Package // with Counters or DWARF
+	Coverage *cover.Program   // with Report
+	Packages []guests.Package // with Report or DWARF
 }
 
 var built sync.Map // Target → func() (*Executable, error)
@@ -106,9 +105,9 @@ func (t Target) build() (*Executable, error) {
 	if err == nil {
 		err = job.compile()
 	}
-	if err == nil && t.Counters {
+	if err == nil && t.Report != nil {
 		plain := t
-		plain.Counters, plain.Report = false, nil
+		plain.Report = nil
 		err = job.keepInlining(plain)
 	}
 	if err != nil {
@@ -223,7 +222,7 @@ func (j *job) open() (*Executable, error) {
 	}
 	digest := fmt.Sprintf("%016x%016x", sum, info.Size())
 	exe := &Executable{File: f, Digest: digest, Emulator: j.tools.emulator(), OldSDK: j.oldSDK, Packages: j.packages}
-	if j.Counters {
+	if j.Report != nil {
 		exe.Coverage = &cover.Program{Report: j.Report}
 	}
 	return exe, nil

@@ -76,6 +76,5 @@ func (j *job) withGenerics(names []string) (paths []string) {
 }
 
 func (j *job) covers(p guests.Package) bool {
-	wanted := j.Report == nil && p.Own || j.Report != nil && slices.Contains(j.Report.Packages, p.Path)
-	return wanted && !slices.Contains(j.uncovered, p.Path)
+	return j.Report != nil && slices.Contains(j.Report.Packages, p.Path) && !slices.Contains(j.uncovered, p.Path)
 }

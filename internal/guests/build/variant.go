@@ -40,7 +40,7 @@ func (j *job) listPackages() error {
 // variantFlags are the flags for the overlay, and for counters, atomics, the race detector or a debugger. None of the latter
 // applies to the standard library, which would take minutes to compile again.
 func (j *job) variantFlags() (flags []string, err error) {
-	if j.Counters || j.DWARF {
+	if j.Report != nil || j.DWARF {
 		if err := j.listPackages(); err != nil {
 			return nil, err
 		}
@@ -62,7 +62,7 @@ func (j *job) variantFlags() (flags []string, err error) {
 			covered = append(covered, p.Path)
 		}
 	}
-	if !j.Counters {
+	if j.Report == nil {
 		file, err := j.writeOverlay()
 		return append(flags, "-overlay", file, "-cover=false"), err
 	}

@@ -1,7 +1,7 @@
 // Package cover reads the coverage counters of Go guests, and adds them to the report of go test -cover.
 //
 // The counters are Go's own, which the compiler mostly ignores when it inlines. So functions keep their names, and stalls
-// their lines. They lie in a shared file, where the simulator finds them after each step and after a crash.
+// their lines. They lie in a shared file, where the simulator finds them even after a crash.
 package cover
 
 import (
@@ -12,8 +12,6 @@ import (
 	"os"
 	"strings"
 	"sync"
-
-	"distsim/internal/guests"
 )
 
 // The shared file is sparse. It begins with three words: the offset and the size of the counters, and the size of the
@@ -37,7 +35,7 @@ var order = binary.LittleEndian
 
 // A Program is an executable with counters. Its processes may run in parallel.
 type Program struct {
-	Report *Report // gets the counts; may be nil
+	Report *Report // gets the counts
 
 	mu       sync.Mutex
 	packages []pkg    // nil until a process has been initialized
@@ -48,9 +46,9 @@ type Program struct {
 type Counters struct {
 	File *os.File // for the process
 
-	program     *Program
-	packages    []pkg
-	now, before []byte
+	program  *Program
+	packages []pkg
+	now      []byte
 }
 
 // Open prepares the counters of a new process. Close must follow.
@@ -113,31 +111,11 @@ func eachCounter(memory []byte, packages []pkg, visit func(b *block, at int)) {
 	}
 }
 
-// Sample reports the blocks that the process has entered since the last call.
-func (c *Counters) Sample(s guests.Sampler) error {
-	if err := c.read(); err != nil || c.packages == nil {
-		return err
-	}
-	if c.before == nil {
-		c.before = make([]byte, len(c.now))
-	}
-	eachCounter(c.now, c.packages, func(b *block, at int) {
-		if order.Uint32(c.now[at:]) != order.Uint32(c.before[at:]) {
-			s.Entered(&b.Block)
-		}
-	})
-	c.now, c.before = c.before, c.now
-	return nil
-}
-
 // Close adds the counts of a process that is gone to the report. A test binary has no hook at its end, so the report
 // is always up to date.
 func (c *Counters) Close() error {
 	defer c.File.Close()
 	p := c.program
-	if p.Report == nil {
-		return nil
-	}
 	err := c.read()
 	p.mu.Lock()
 	defer p.mu.Unlock()

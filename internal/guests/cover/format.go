@@ -5,9 +5,6 @@ import (
 	"errors"
 	"math"
 	"slices"
-	"strings"
-
-	"distsim/internal/guests"
 )
 
 // This file has version 1 of the formats that Go's package internal/coverage defines.
@@ -29,7 +26,6 @@ type pkg struct {
 }
 
 type block struct {
-	guests.Block
 	total uint64 // of the processes that have ended
 }
 
@@ -65,8 +61,8 @@ func decodePackages(r reader) (all []pkg, err error) {
 
 func decodePackage(data []byte) pkg {
 	r := reader(data[8:]) // after its size and name
-	path, module := r.word(), r.word()
-	r.take(hashSize + 8)
+	path := r.word()
+	r.take(4 + hashSize + 8) // from its module on
 	offsets := reader(r.take(4 * r.word()))
 	var texts []string
 	for range r.varint() {
@@ -75,14 +71,7 @@ func decodePackage(data []byte) pkg {
 	p := pkg{path: texts[path], encoded: data}
 	for len(offsets) > 0 {
 		r = data[offsets.word():]
-		n, name, file := r.varint(), texts[r.varint()], texts[r.varint()]
-		f := guests.Function{Module: texts[module], File: strings.TrimPrefix(file, texts[module]+"/"), Name: strings.TrimPrefix(name, "*")}
-		var blocks []block
-		for range n {
-			blocks = append(blocks, block{Block: guests.Block{Function: f, Line: r.varint(), Column: r.varint()}})
-			_, _, _ = r.varint(), r.varint(), r.varint() // its end, and the number of its statements
-		}
-		p.functions = append(p.functions, blocks)
+		p.functions = append(p.functions, make([]block, r.varint()))
 	}
 	return p
 }

@@ -55,7 +55,7 @@ func (n *node) compute(events []byte) process.Reply {
 	n.launched = true
 	n.charge(guests.StepWork)
 	n.account.Computing.Store(true)
-	defer n.computed()
+	defer n.account.Computing.Store(false)
 	return n.process.Step(events)
 }
 
@@ -63,7 +63,7 @@ func (n *node) compute(events []byte) process.Reply {
 func (n *node) answer(errno int64) process.Reply {
 	n.charge(guests.StepWork / 4)
 	n.account.Computing.Store(true)
-	defer n.computed()
+	defer n.account.Computing.Store(false)
 	return n.process.Answer(errno)
 }
 

@@ -92,7 +92,6 @@ func New(spec Spec) func() sim.Node {
 
 func (n *node) Program() guests.Program {
 	p := guests.Program{Name: n.spec.Name, Digest: n.spec.Digest, Native: n.native(), Source: n.spec.Go != nil, Console: n.spec.Console != nil}
-	p.State = p.Source && n.spec.Go.Target.State != ""
 	if image := n.spec.image(); image != nil {
 		p.HasImage, p.StopSignal = true, image.StopSignal
 	}

@@ -29,9 +29,6 @@ func (n *node) start(in Incarnation) (err error) {
 	}
 	exe, target, c := g.Built, g.Target, g.Command(in)
 	target.Atomics = n.machine.Atomics && !target.Race
-	if n.account.Sampler != nil && target.State == "" {
-		target.Counters, target.Report = true, nil
-	}
 	if d := n.account.Debugger; d != nil {
 		if id, unoptimized := d.Guest(); id == uint32(in.ID) {
 			target.DWARF, target.Unoptimized = true, unoptimized
@@ -68,14 +65,6 @@ type debugged struct {
 func (n *node) offerStep() {
 	if d := n.debugged; d != nil && d.Step(d.pid, d.packages) {
 		n.process.(limiter).SetLimit(-1)
-	}
-}
-
-// computed follows each turn of the process.
-func (n *node) computed() {
-	n.account.Computing.Store(false)
-	if n.counters != nil && n.account.Sampler != nil {
-		n.checkCounters(n.counters.Sample(n.account.Sampler))
 	}
 }
 

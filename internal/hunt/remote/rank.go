@@ -10,7 +10,6 @@ import (
 // rankRequest asks for the unusual steps of a request's plan. Only the process of the nodes can read them.
 type rankRequest struct {
 	Budget uint64
-	Lines  bool
 	Shown  []uint64
 }
 
@@ -19,7 +18,7 @@ func (q *rankRequest) answer(s reduce.Subject, plan faults.Plan, property string
 	if err != nil {
 		return replyOf(nil, err)
 	}
-	return &reply{Unusual: causes.Rank(s, failing, property, causes.RankOptions{Budget: q.Budget, Lines: q.Lines, Shown: q.Shown})}
+	return &reply{Unusual: causes.Rank(s, failing, property, causes.RankOptions{Budget: q.Budget, Shown: q.Shown})}
 }
 
 // Rank is [causes.Rank] in the test's process. It returns nil if the test does not answer, or was built
@@ -29,7 +28,7 @@ func (h *Host) Rank(failing *run.Result, property string, o causes.RankOptions) 
 	if err != nil || o.Stop != nil && o.Stop() {
 		return nil
 	}
-	q.Rank = &rankRequest{o.Budget, o.Lines, o.Shown}
+	q.Rank = &rankRequest{o.Budget, o.Shown}
 	r, err := h.ask(q)
 	if err != nil {
 		return nil

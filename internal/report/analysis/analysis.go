@@ -47,7 +47,7 @@ type Options struct {
 	// AroundSearch and AroundRanking call their step, so that a caller can show progress, repeat the step or replace it.
 	// Neither may be nil.
 	AroundSearch  func(search Search) (*triage.Failure, error)
-	AroundRanking func(explained *triage.Failure, rank Rank) *causes.Unusual
+	AroundRanking func(rank Rank) *causes.Unusual
 }
 
 // Search shrinks the failed run within some bounds.
@@ -115,8 +115,8 @@ func Run(s reduce.Subject, failed *run.Result, o Options) (*Result, error) {
 	if !o.BuiltIn {
 		o.Shown = r.Why.Shown(r.Small.Trace)
 	}
-	// The text about a run of handlers needs the ranking only for its hints, or for source lines.
-	needed := r.Why.Account == nil || !o.TextOnly || o.Shown != nil || o.Lines
+	// The text about a run of handlers needs the ranking only for its hints.
+	needed := r.Why.Account == nil || !o.TextOnly || o.Shown != nil
 	o.Rank = o.Rank && overrun == "" && needed
 	overrun = cmp.Or(overrun, r.rank(s, o))
 	if certifyLast && !o.Stop() {
@@ -162,7 +162,7 @@ func (r *Result) search(s reduce.Subject, failed *run.Result, o Options) (shrink
 
 // rank adds the unusual steps to the explanation. It returns why its guard has ended that, if it has.
 func (r *Result) rank(s reduce.Subject, o Options) (overrun string) {
-	r.Why.SetUnusual(o.AroundRanking(r.Failure, func() *causes.Unusual {
+	r.Why.SetUnusual(o.AroundRanking(func() *causes.Unusual {
 		if !o.Rank || o.Search.Stop() {
 			return nil
 		}

@@ -44,7 +44,7 @@ func TestWhatAnInterruptLeaves(t *testing.T) {
 			LaterStopped: func() string { return "the user has left" },
 			RankFirst:    c.rankFirst,
 			AroundSearch: func(search analysis.Search) (*triage.Failure, error) { return search(bounds) },
-			AroundRanking: func(_ *triage.Failure, rank analysis.Rank) *causes.Unusual {
+			AroundRanking: func(rank analysis.Rank) *causes.Unusual {
 				stopped = !c.afterRanking
 				defer func() { stopped = true }()
 				return rank()
@@ -85,7 +85,7 @@ func TestAnInterruptedSearchIsFollowedOnlyByTheRunsToPrint(t *testing.T) {
 			defer func() { runs, stopped = 0, true }()
 			return search(bounds)
 		},
-		AroundRanking: func(_ *triage.Failure, rank analysis.Rank) *causes.Unusual { return rank() },
+		AroundRanking: func(rank analysis.Rank) *causes.Unusual { return rank() },
 	})
 	if err != nil || runs != 2 {
 		t.Errorf("got %v and %d runs, want only those for the records and the fields", err, runs)
@@ -114,7 +114,7 @@ func TestWhichTextsGetHints(t *testing.T) {
 				},
 			},
 			Stop: never, Shrunk: true, BuiltIn: c.builtIn,
-			AroundRanking: func(_ *triage.Failure, rank analysis.Rank) *causes.Unusual { return rank() },
+			AroundRanking: func(rank analysis.Rank) *causes.Unusual { return rank() },
 		})
 		if err != nil || ranked != c.hints || hints != c.hints {
 			t.Errorf("%+v: ranked %t, hints %t, error %v", c, ranked, hints, err)

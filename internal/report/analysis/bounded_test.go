@@ -30,7 +30,7 @@ func TestAnOverrunKeepsTheFailureAndSaysWhy(t *testing.T) {
 		Options:       triage.Options{Property: reduce.Broken(failed.Result, nil), Search: bounds, Explain: true},
 		Stop:          never,
 		AroundSearch:  func(search Search) (*triage.Failure, error) { return search(bounds) },
-		AroundRanking: func(_ *triage.Failure, rank Rank) *causes.Unusual { return rank() },
+		AroundRanking: func(rank Rank) *causes.Unusual { return rank() },
 	})
 	if err != nil {
 		t.Fatal(err)

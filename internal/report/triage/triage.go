@@ -13,7 +13,7 @@
 //
 //   - [run.Facts] has the [faults.Bounds] within which a derived plan must stay, and the cost of guests.
 //   - [shrink.Found] says whether the search has finished, and which budget it had.
-//   - [causes.Explanation] has the rows of an explanation, and [causes.Unusual] its unusual steps and functions.
+//   - [causes.Explanation] has the rows of an explanation, and [causes.Unusual] its unusual steps.
 //   - [shrink.Search] shrinks the plans of a [shrink.System] of your own.
 package triage
 
@@ -46,9 +46,7 @@ type Options struct {
 	TextOnly      bool   // see causes.Options
 	ExplainBudget uint64 // records of all reruns for the explanation; 0: 5 million. With guests it bounds Certify too, and 0 is 16 and 12 million
 
-	// Rank, with Explain, fills in Failure.Why.Unusual. Lines also uses the probes of an instrumented
-	// build; it has no effect on other builds.
-	Rank, Lines bool
+	Rank bool // with Explain, fill in Failure.Why.Unusual
 
 	NoRates bool // see causes.Options
 
@@ -190,7 +188,7 @@ func Unusual(s reduce.Subject, small *run.Result, o Options) *causes.Unusual {
 	if small.Guests.Console { // its state is in other processes, and its libraries log every message
 		return nil
 	}
-	bounds := causes.RankOptions{Budget: o.ExplainBudget, Lines: o.Lines, Stop: o.Search.Stop, Shown: o.Shown}
+	bounds := causes.RankOptions{Budget: o.ExplainBudget, Stop: o.Search.Stop, Shown: o.Shown}
 	if o.RankElsewhere != nil {
 		return o.RankElsewhere(small, o.Property, bounds)
 	}

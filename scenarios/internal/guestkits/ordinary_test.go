@@ -76,9 +76,6 @@ func TestElectionWithOnlyAProbeGetsItsRecipesFirst(t *testing.T) {
 				w.AddServer(member.Node("store", "{n}"))
 			}
 		})
-		if !o.Result.Guests.Uncounted {
-			t.Error("the run does not say that its servers cannot have counters")
-		}
 		partitions := slices.ContainsFunc(o.Plan.Faults, func(e faults.Entry) bool { return e.Fault.Kind() == "partition" })
 		return o.Result.Coverage.Recipes[0].Text == string(schedule.IsolatedLeader) && partitions
 	})

@@ -5,7 +5,6 @@ package failure
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"os"
@@ -56,7 +55,6 @@ type Report struct {
 	Failed          *scenarios.Run
 	Before, After   *account.Account // of the failed run and of the shrunk one; nil with guests
 	Against         *Comparison
-	NoLines         error // why the explanation lacks the source lines that were asked for
 	Unfinished      shrunk.Unfinished
 
 	File          string // of the shrunk plan, if it has one
@@ -117,11 +115,6 @@ func (r *Report) finish() (err error) {
 func (r *Report) checkGuests() error {
 	switch other := r.Asked.Against; {
 	case !r.Failed.Result.Guests.Any():
-	case r.From.SkipsPackages():
-		return errors.New("--lines-skip does not apply to guests; leave it out")
-	case r.From.Probed() && r.Failed.Result.Guests.Uncounted:
-		return errors.New("--lines needs coverage counters, and the servers have none because their guest.Program sets State.Type; " +
-			"leave --lines out, or print the state and set State.Prefix")
 	case other != nil && other.Twin == nil && other.Sources == nil && r.Failed.Result.World != nil:
 		return errors.New("--against: guests are compiled from the working directory, so another simctl would not have the other sources; " +
 			"name a git revision, a folder, or a scenario with the other program")
@@ -165,7 +158,7 @@ func (r *Report) steps(ctx context.Context) analysis.Options {
 			}
 			return small, nil
 		},
-		AroundRanking: func(f *triage.Failure, rank analysis.Rank) *causes.Unusual { return r.rank(ctx, f, rank) },
+		AroundRanking: func(rank analysis.Rank) *causes.Unusual { return rank() },
 	}
 	if asked.Progress != nil {
 		o.Paced = func(p analysis.Pace) {
@@ -179,7 +172,7 @@ func (r *Report) steps(ctx context.Context) analysis.Options {
 	if asked.Explain {
 		o.Explain, o.ExplainBudget = true, shrunk.ExplainBudget(asked.Search.Budget)
 		o.TextOnly = asked.TextOnly
-		o.Rank, o.Lines, o.RankElsewhere = asked.Rank, s.Probed(), s.Scenario.RankElsewhere
+		o.Rank, o.RankElsewhere = asked.Rank, s.Scenario.RankElsewhere
 	}
 	return o
 }
@@ -198,38 +191,6 @@ func (r *Report) shrink(search analysis.Search, bounds reduce.Options) (*triage.
 		}
 	}
 	return search(bounds)
-}
-
-// rank takes the unusual steps from a simctl with probes if there is one, and notes why source lines are missing.
-func (r *Report) rank(ctx context.Context, f *triage.Failure, here analysis.Rank) (unusual *causes.Unusual) {
-	probed, err := r.From.Subject.RankWithProbes(ctx, f.Search.Plan, f.Small, r.Asked.Property)
-	if ctx.Err() == nil {
-		r.NoLines = err
-	}
-	if probed != nil {
-		unusual = probed.Unusual
-	} else {
-		unusual = here()
-	}
-	if unusual != nil && unusual.NoFunctions != "" {
-		r.NoLines = errors.New(unusual.NoFunctions)
-	}
-	return unusual
-}
-
-// RankForParent is explain in the simctl with probes. It reports the hash even if the plan passes here.
-func RankForParent(file *subject.Plan, property, result string) error {
-	s, o := file.Scenario.Subject(), triage.Options{Property: property, Lines: true}
-	small, err := s.Run(file.Plan, run.Options{Records: true})
-	if err != nil {
-		return err
-	}
-	ranking := subject.Ranking{Hash: small.Hash, Unusual: triage.Unusual(s, small, o)}
-	data, err := json.Marshal(ranking)
-	if err != nil {
-		return err
-	}
-	return files.CreateIn(filepath.Dir(result), filepath.Base(result), data)
 }
 
 // save writes the shrunk plan. In a regular file, whose path it returns, the plan names the first original.

@@ -72,17 +72,13 @@ func (k *goTest) start(ctx context.Context) (err error) {
 	e := k.s.Env
 	k.setNames()
 	e.Notef("building and starting %s of %s", k.test, k.path)
-	env, err := k.probesEnv(ctx)
-	if err != nil {
-		return err
-	}
 	if k.s.needs&Fleet != 0 {
 		if k.sources, err = k.digest(ctx); err != nil {
 			return err
 		}
 		e.fleetTest = k
 	}
-	host, err := remote.StartWith(ctx, env, k.from, k.pkg, k.test)
+	host, err := remote.Start(ctx, k.from, k.pkg, k.test)
 	if err != nil {
 		return err
 	}

@@ -70,12 +70,7 @@ func (k maelstromProgram) Owns(p faults.Plan) bool {
 	return k.scenario.Owns(p)
 }
 
-func (k maelstromProgram) start(context.Context) error {
-	if k.s.Probed() {
-		return errors.New("--lines: a Maelstrom program has no probes; leave it out, and the explanation quotes its log lines")
-	}
-	return nil
-}
+func (maelstromProgram) start(context.Context) error { return nil }
 
 func (maelstromProgram) At(context.Context, string) (*Version, error) {
 	return nil, errors.New("--against cannot build a Maelstrom program; export the plan with --format jsonl and " + BinEnv + "=OTHER-PROGRAM, and give that file and the plan to 'simctl diff'")

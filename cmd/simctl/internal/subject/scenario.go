@@ -10,7 +10,6 @@ import (
 	"slices"
 	"strings"
 
-	"distsim/cmd/simctl/internal/instrument"
 	"distsim/cmd/simctl/internal/revision"
 	"distsim/faults"
 	"distsim/internal/delve"
@@ -39,21 +38,7 @@ func (e *Env) Of(sc *scenarios.Scenario) *Subject {
 
 func (k scenario) Owns(p faults.Plan) bool { return p.Scenario == k.s.Scenario.Name }
 
-// start prepares to build this simctl again for probes, so that missing sources are reported before shrinking.
-func (k scenario) start(ctx context.Context) error {
-	if k.s.probes == nil {
-		return nil
-	}
-	dir, pkg, err := sources.Own(ctx)
-	if err != nil {
-		return fmt.Errorf("--lines compiles this program again, but %w", err)
-	}
-	target, err := patchable(ctx, instrument.Target{Dir: dir, Package: pkg, Flags: ownBuildFlags()})
-	if err != nil {
-		return fmt.Errorf("--lines: %w", err)
-	}
-	return k.s.selectPackages(ctx, target)
-}
+func (scenario) start(context.Context) error { return nil }
 
 // Debug is "" for a simctl that cannot be compiled again, such as a zoo build or a downloaded one.
 func (k scenario) Debug(file string, record uint64) string {

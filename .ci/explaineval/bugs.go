@@ -12,13 +12,13 @@ import (
 	"strconv"
 	"strings"
 
-	"distsim/cmd/simctl/internal/explaineval/score"
-	"distsim/cmd/simctl/internal/explaineval/variants"
+	"distsim/.ci/explaineval/score"
+	"distsim/.ci/explaineval/variants"
 	"distsim/internal/zoo"
 	"distsim/scenarios"
 )
 
-const fixturesDir = "sim/simtest/internal/fixtures"
+const fixturesDir = "testdata/protocols"
 
 // fixtures are the protocols in fixturesDir, with their bugs.
 var fixtures = map[string][]string{
@@ -55,7 +55,7 @@ func addBugs(root string, m *variants.Merger) ([]*bug, error) {
 		for _, name := range fixtures[protocol] {
 			b := &bug{set: "fixtures", name: name, folder: name, job: score.Job{Scenario: protocol}}
 			if name == handWritten {
-				b.job.Plan = filepath.Join(root, fixturesDir, "testdata", name+".yaml")
+				b.job.Plan = filepath.Join(root, "sim/simtest/internal/fixtures/testdata", name+".yaml")
 			}
 			b.merged(m.AddFlag(fixturesDir+"/"+protocol, name))
 			all = append(all, b)

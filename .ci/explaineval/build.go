@@ -9,14 +9,12 @@ import (
 	"path/filepath"
 	"strings"
 
-	"distsim/cmd/simctl/internal/explaineval/variants"
-	"distsim/cmd/simctl/internal/instrument"
+	"distsim/.ci/explaineval/variants"
 	"distsim/internal/child"
 	"distsim/internal/files"
-	"distsim/internal/self"
 )
 
-// merge reads the packages that explain --lines would instrument, and adds all bugs to them.
+// merge reads the protocols without their invariants, and adds all bugs to them.
 func merge(root string) (*variants.Merger, []*bug, error) {
 	sources, module := map[string][]byte{}, os.DirFS(root)
 	for _, dir := range []string{"nodes", fixturesDir} {
@@ -25,7 +23,7 @@ func merge(root string) (*variants.Merger, []*bug, error) {
 			case err != nil:
 			case d.Name() == "testdata":
 				return fs.SkipDir
-			case path.Ext(name) == ".go" && !strings.HasSuffix(name, "_test.go") && instrument.IsSystem(self.Prefix+path.Dir(name)):
+			case path.Ext(name) == ".go" && !strings.HasSuffix(name, "_test.go") && path.Base(path.Dir(name)) != "invariant":
 				sources[name], err = fs.ReadFile(module, name)
 			}
 			return err
@@ -54,7 +52,7 @@ func buildWorker(ctx context.Context, root, dir string, m *variants.Merger) (str
 	}
 	worker := filepath.Join(dir, "worker")
 	cmd := child.GoCommand(ctx, root, nil, "build", "-buildvcs=false", "-ldflags=-w", "-tags", "explaineval",
-		"-overlay", overlay, "-o", worker, "./cmd/simctl/internal/explaineval/worker")
+		"-overlay", overlay, "-o", worker, "./.ci/explaineval/worker")
 	if out, err := cmd.CombinedOutput(); err != nil {
 		return "", fmt.Errorf("the merged sources do not compile: %w\n%s", err, out)
 	}

@@ -4,7 +4,7 @@ import (
 	"math"
 	"testing"
 
-	"distsim/cmd/simctl/internal/explaineval/oracle"
+	"distsim/.ci/explaineval/oracle"
 	"distsim/internal/explain/causes"
 	"distsim/sim"
 )
@@ -34,17 +34,12 @@ func TestExplanationsAreScored(t *testing.T) {
 	steps := []oracle.Step{{Record: 1, Last: 2, Faulty: true}, {Record: 3, Last: 3}}
 	for record, want := range []bool{false, true, true, false, false, true} {
 		x := &causes.Explanation{Steps: []causes.Step{{Record: uint64(record)}}}
-		if got := Of(x, trace, steps, nil); got != (Ranking{Printed: want}) {
+		if got := Of(x, trace, steps); got != (Ranking{Printed: want}) {
 			t.Errorf("record %d: got %+v, want printed: %t", record, got, want)
 		}
 	}
-	elsewhere, patched := []causes.Line{{File: "b/x.go", Func: "T.f"}}, []causes.Line{{File: "a/x.go", Func: "T.f"}}
-	for want, unusual := range map[Ranking][]causes.UnusualStep{
-		{Place: 2, Printed: true, HasLines: true, AnyLine: true}: {{Record: 3, Lines: elsewhere}, {Record: 1, Lines: patched}},
-		{HasLines: true, FirstLine: true, AnyLine: true}:         {{Record: 3}, {Record: 3, Lines: patched}},
-	} {
-		if got := Of(&causes.Explanation{Unusual: &causes.Unusual{Steps: unusual}}, trace, steps, []string{"a.T.f"}); got != want {
-			t.Errorf("%+v: got %+v, want %+v", unusual, got, want)
-		}
+	unusual := &causes.Unusual{Steps: []causes.UnusualStep{{Record: 3}, {Record: 1}}}
+	if got, want := Of(&causes.Explanation{Unusual: unusual}, trace, steps), (Ranking{Place: 2, Printed: true}); got != want {
+		t.Errorf("the second unusual step is faulty: got %+v, want %+v", got, want)
 	}
 }

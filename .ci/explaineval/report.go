@@ -8,16 +8,15 @@ import (
 	"text/tabwriter"
 	"time"
 
-	"distsim/cmd/simctl/internal/explaineval/score"
+	"distsim/.ci/explaineval/score"
 )
 
 const legend = `A cell has one entry for each run. A run with a note counts as a miss.
 faulty/steps  faulty steps, and all steps up to the failure
 last 3        baseline: one of the last three steps of servers is faulty
 random 3      baseline: the chance that one of three random steps is faulty
-place         of the first faulty step among the unusual ones; +lines: the same with source lines
+place         of the first faulty step among the unusual ones
 printed       a faulty step is among the unusual steps or the other steps of the explanation
-line          F: the first printed line is in a patched function; a: another one is; x: none is; -: no lines
 CPU           seconds for the ranking
 `
 
@@ -34,55 +33,26 @@ func (o *options) columns() []column {
 			mean(func(r *score.Result) float64 { return float64(r.Faulty) / float64(max(1, r.Steps)) })},
 		yesOrNo("last 3", func(r *score.Result) bool { return r.LastThree }),
 		{"random 3", func(r *score.Result) string { return fmt.Sprintf("%.0f%%", 100*r.Chance()) }, mean((*score.Result).Chance)},
+		{"place",
+			func(r *score.Result) string { return strings.Replace(fmt.Sprint(r.Ranking.Place), "0", "-", 1) },
+			func(runs []*score.Result) string {
+				return "first in " + share(runs, func(r *score.Result) bool { return r.Ranking.Place == 1 }) +
+					", in the top three in " + share(runs, func(r *score.Result) bool { return r.Ranking.Place > 0 })
+			}},
 	}
-	if o.plain {
-		all = append(all, o.rankingColumns("", func(r *score.Result) *score.Ranking { return &r.Plain })...)
-	}
-	if o.lines {
-		all = append(all, o.rankingColumns("+lines", func(r *score.Result) *score.Ranking { return &r.Lines })...)
-		all = append(all, column{"line", lineEntry, lineTotal})
-	}
-	return all
-}
-
-func (o *options) rankingColumns(suffix string, of func(*score.Result) *score.Ranking) []column {
-	all := []column{{"place" + suffix,
-		func(r *score.Result) string { return strings.Replace(fmt.Sprint(of(r).Place), "0", "-", 1) },
-		func(runs []*score.Result) string {
-			return "first in " + share(runs, func(r *score.Result) bool { return of(r).Place == 1 }) +
-				", in the top three in " + share(runs, func(r *score.Result) bool { return of(r).Place > 0 })
-		}}}
 	if o.explain {
-		all = append(all, yesOrNo("printed"+suffix, func(r *score.Result) bool { return of(r).Printed }))
+		all = append(all, yesOrNo("printed", func(r *score.Result) bool { return r.Ranking.Printed }))
 	}
-	return append(all, column{"CPU" + suffix,
-		func(r *score.Result) string { return fmt.Sprintf("%.1f", of(r).CPU.Seconds()) },
+	return append(all, column{"CPU",
+		func(r *score.Result) string { return fmt.Sprintf("%.1f", r.Ranking.CPU.Seconds()) },
 		func(runs []*score.Result) string {
 			var times []time.Duration
 			for _, r := range runs {
-				times = append(times, of(r).CPU)
+				times = append(times, r.Ranking.CPU)
 			}
 			slices.Sort(times)
 			return fmt.Sprintf("median %.1fs, at most %.1fs", times[len(times)/2].Seconds(), times[len(times)-1].Seconds())
 		}})
-}
-
-func lineEntry(r *score.Result) string {
-	switch {
-	case r.Lines.FirstLine:
-		return "F"
-	case r.Lines.AnyLine:
-		return "a"
-	case r.Lines.HasLines:
-		return "x"
-	}
-	return "-"
-}
-
-func lineTotal(runs []*score.Result) string {
-	return "printed in " + share(runs, func(r *score.Result) bool { return r.Lines.HasLines }) +
-		"; in a patched function: the first in " + share(runs, func(r *score.Result) bool { return r.Lines.FirstLine }) +
-		", any in " + share(runs, func(r *score.Result) bool { return r.Lines.AnyLine })
 }
 
 func yesOrNo(title string, holds func(*score.Result) bool) column {

@@ -13,7 +13,7 @@ import (
 	"syscall"
 	"time"
 
-	"distsim/cmd/simctl/internal/explaineval/score"
+	"distsim/.ci/explaineval/score"
 	"distsim/internal/explain/causes"
 	"distsim/internal/report/triage"
 	"distsim/internal/run"
@@ -74,12 +74,7 @@ func (w *worker) score(c *counterexample) (r score.Result, err error) {
 	if err != nil {
 		return r, err
 	}
-	if w.Plain {
-		r.Plain = w.rank(c, f, false)
-	}
-	if w.Lines {
-		r.Lines = w.rank(c, f, true)
-	}
+	r.Ranking = w.rank(c, f)
 	if !w.Verbose {
 		return r, nil
 	}
@@ -109,14 +104,13 @@ func (w *worker) explain(c *counterexample) (*triage.Failure, error) {
 }
 
 // rank adds a ranking to the explanation, as triage.Options.Rank does, and scores the result.
-func (w *worker) rank(c *counterexample, f *triage.Failure, lines bool) score.Ranking {
-	o, start := w.options, cpuTime()
-	o.Lines = lines
-	f.Why.Unusual = triage.Unusual(w.subject, f.Small, o)
+func (w *worker) rank(c *counterexample, f *triage.Failure) score.Ranking {
+	start := cpuTime()
+	f.Why.Unusual = triage.Unusual(w.subject, f.Small, w.options)
 	spent := cpuTime() - start
-	r := score.Of(f.Why, f.Small.Trace, c.Steps, w.Funcs)
+	r := score.Of(f.Why, f.Small.Trace, c.Steps)
 	r.CPU = spent
-	fmt.Fprintf(&w.log, "\n=== lines: %t; place of the first faulty step: %d\n", lines, r.Place)
+	fmt.Fprintf(&w.log, "\n=== place of the first faulty step: %d\n", r.Place)
 	if u := f.Why.Unusual; u != nil {
 		fmt.Fprint(&w.log, u.Text(0), "records:")
 		for _, s := range u.Steps {

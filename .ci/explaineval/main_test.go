@@ -62,7 +62,7 @@ func TestHeaderMayNameAFixtureAndABlackBoxHunt(t *testing.T) {
 // A second evaluation takes the run from the cache, and prints the same.
 func TestSweepEvaluation(t *testing.T) {
 	testlevel.FurtherOnly(t)
-	o := options{cache: t.TempDir(), sets: "fixtures", bugs: "DuplicatesCount", seeds: 1, jobs: 1, plain: true, lines: true, explain: true}
+	o := options{cache: t.TempDir(), sets: "fixtures", bugs: "DuplicatesCount", seeds: 1, jobs: 1, explain: true}
 	var first, second strings.Builder
 	if err := evaluate(t.Context(), o, &first); err != nil {
 		t.Fatal(err)

@@ -3,11 +3,10 @@
 package score
 
 import (
-	"path"
 	"slices"
 	"time"
 
-	"distsim/cmd/simctl/internal/explaineval/oracle"
+	"distsim/.ci/explaineval/oracle"
 	"distsim/internal/explain/causes"
 	"distsim/sim"
 )
@@ -28,9 +27,8 @@ type Job struct {
 
 	Files string // the path of the run's files in the cache, without an extension
 
-	Plain, Lines bool // the rankings to score
-	Explain      bool // also score the other steps of the explanation
-	Verbose      bool
+	Explain bool // also score the other steps of the explanation
+	Verbose bool
 }
 
 // Result is the worker's answer.
@@ -39,15 +37,13 @@ type Result struct {
 
 	Steps, Faulty int  // up to the failure
 	LastThree     bool // one of the last three steps of servers is faulty
-	Plain, Lines  Ranking
+	Ranking       Ranking
 }
 
 // Ranking scores one explanation.
 type Ranking struct {
 	Place   int  // of the first faulty step among the unusual ones, from 1; 0: none
 	Printed bool // a faulty step is among the unusual steps or those of the explanation
-
-	HasLines, FirstLine, AnyLine bool // the last two: in a patched function
 
 	CPU time.Duration
 }
@@ -79,8 +75,8 @@ func (r *Result) Chance() float64 {
 	return 1 - miss
 }
 
-// Of scores an explanation of a trace. Funcs are the patched functions, such as nodes/raft.Node.onVote.
-func Of(x *causes.Explanation, trace *sim.Trace, steps []oracle.Step, funcs []string) (r Ranking) {
+// Of scores an explanation of a trace.
+func Of(x *causes.Explanation, trace *sim.Trace, steps []oracle.Step) (r Ranking) {
 	r.Printed = slices.ContainsFunc(x.Steps, func(s causes.Step) bool { return inFaultyStep(trace.At(s.Record), steps) })
 	if x.Unusual == nil {
 		return r
@@ -88,11 +84,6 @@ func Of(x *causes.Explanation, trace *sim.Trace, steps []oracle.Step, funcs []st
 	for i, s := range x.Unusual.Steps {
 		if r.Place == 0 && inFaultyStep(trace.At(s.Record), steps) {
 			r.Place, r.Printed = i+1, true
-		}
-		for _, l := range s.Lines {
-			patched := slices.Contains(funcs, path.Dir(l.File)+"."+l.Func)
-			r.FirstLine = r.FirstLine || patched && !r.HasLines
-			r.HasLines, r.AnyLine = true, r.AnyLine || patched
 		}
 	}
 	return r

@@ -11,7 +11,7 @@ import (
 
 // dispatcher is an original file with the switches and the added fields.
 func (m *Merger) dispatcher(original *source) ([]byte, error) {
-	s, err := m.probed(original.path, original.text)
+	s, err := parse(original.path, original.text)
 	if err != nil {
 		return nil, err
 	}
@@ -37,7 +37,7 @@ func (m *Merger) dispatcher(original *source) ([]byte, error) {
 	return s.edited(), nil
 }
 
-// dispatch starts a function with a call of each of its variants, before its first probe.
+// dispatch starts a function with a call of each of its variants.
 func (s *source) dispatch(f *ast.FuncDecl, changes []*change) {
 	if len(changes) == 0 {
 		return
@@ -116,7 +116,7 @@ func (m *Merger) variant(c *change, patched *source) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	s, err := m.probed(patched.path, text)
+	s, err := parse(patched.path, text)
 	if err != nil {
 		return nil, err
 	}
@@ -156,7 +156,7 @@ func (c *change) excerpt(patched *source) []byte {
 			}
 		}
 	}
-	text := fmt.Appendf(s.edited(), "\n// Bug %d.\n", c.bug) // keeps the names of its probes unique
+	text := append(s.edited(), '\n')
 	for _, f := range c.newFields {
 		if d := c.after[f.of]; d.in == patched {
 			text = fmt.Appendf(text, "type %s = %s\n", f.alias(), code(fields(d.node)[f.name]))

@@ -61,46 +61,38 @@ func must[T any](v T, err error) T {
 	return v
 }
 
-// driver prints each bug's result, and where it has entered counter.add.
+// driver prints each bug's result.
 const driver = `package main
 
 import (
 	"fmt"
 
-	"distsim/sim/run/probe"
 	"distsim/testdata/bugswitch"
 	"merged/p"
 )
 
 func main() {
 	for bugswitch.Bug = range 7 {
-		probe.Begin()
-		fmt.Print(p.Run())
-		for _, id := range probe.End() {
-			if s := probe.Sites()[id]; s.Func == "counter.add" {
-				fmt.Print(" ", s.File, ":", s.Line)
-			}
-		}
-		fmt.Println()
+		fmt.Println(p.Run())
 	}
 }
 `
 
 func TestEachBugBehavesAsItsPatch(t *testing.T) {
 	testlevel.Costly(t)
-	m, want := must(NewMerger(patched())), "2 3 11 4 p/p.go:21\n"
+	m, want := must(NewMerger(patched())), "2 3 11 4\n"
 	for _, c := range []struct {
 		edits                 []string
 		funcs, fields, output string
 	}{
 		{[]string{`import "fmt"`, "import \"fmt\"\nimport \"slices\"", "_ string", "s string", "len(more)", "len(s) + slices.Max(more)"},
-			"[p.counter.add]", "[]", "3 3 11 4 p/p.go:22"},
-		{[]string{"base    = 10", "base    = 20"}, "[p.Run]", "[]", "2 3 21 4 p/p.go:21"},
+			"[p.counter.add]", "[]", "3 3 11 4"},
+		{[]string{"base    = 10", "base    = 20"}, "[p.Run]", "[]", "2 3 21 4"},
 		{[]string{"scale(n int) int { return n }", "scale(n, by int) int { return n * by }", "scale(3)", "scale(3, 2)"},
-			"[p.Run p.counter.scale]", "[]", "2 6 11 4 p/p.go:21"},
+			"[p.Run p.counter.scale]", "[]", "2 6 11 4"},
 		{[]string{"n   int", "n, calls int", "c.n += len(more) }", "c.calls++; c.n = twice(c.calls + 3) }\nfunc twice(n int) int { return 2 * n }"},
-			"[p.counter.add p.twice]", "[p.counter.calls]", "8 3 11 4 p/p.go:21"},
-		{[]string{"T { return v }", "(zero T) { return zero }"}, "[p.same]", "[]", "2 3 11 0 p/p.go:21"},
+			"[p.counter.add p.twice]", "[p.counter.calls]", "8 3 11 4"},
+		{[]string{"T { return v }", "(zero T) { return zero }"}, "[p.same]", "[]", "2 3 11 0"},
 	} {
 		bug := must(m.AddPatch(patched(c.edits...)))
 		if fmt.Sprint(bug.Funcs) != c.funcs || fmt.Sprint(bug.Fields) != c.fields {
@@ -111,7 +103,7 @@ func TestEachBugBehavesAsItsPatch(t *testing.T) {
 	if bug := m.AddFlag("p", "second"); !slices.Equal(bug.Funcs, []string{"p.Run"}) {
 		t.Errorf("functions of the flag: got %v, want p.Run", bug.Funcs)
 	}
-	want += "-1 3 11 4 p/p.go:21\n"
+	want += "-1 3 11 4\n"
 	if got := runModule(t, must(m.Files())); got != want {
 		t.Errorf("got:\n%swant:\n%s", got, want)
 	}
@@ -120,7 +112,7 @@ func TestEachBugBehavesAsItsPatch(t *testing.T) {
 func runModule(t *testing.T, files map[string][]byte) string {
 	t.Helper()
 	files["main.go"] = []byte(driver)
-	files["go.mod"] = fmt.Appendf(nil, "module merged\ngo 1.26.0\nrequire distsim v0.0.0\nreplace distsim => %q\n", must(filepath.Abs("../../../../..")))
+	files["go.mod"] = fmt.Appendf(nil, "module merged\ngo 1.26.0\nrequire distsim v0.0.0\nreplace distsim => %q\n", must(filepath.Abs("../../..")))
 	dir := t.TempDir()
 	if err := os.Mkdir(filepath.Join(dir, "p"), 0o777); err != nil {
 		t.Fatal(err)

@@ -1,10 +1,10 @@
 // Command explaineval measures how often an explanation points at a faulty step. It runs on Unix, in a
 // checkout:
 //
-//	go run ./cmd/simctl/internal/explaineval -cache /tmp/explained
+//	go run ./.ci/explaineval -cache /tmp/explained
 //
 // For each bug of the zoo, the fixtures and testdata/heldout, and for three base seeds, it hunts, shrinks,
-// and explains the failure without and with source lines. Package oracle says which steps are faulty; the
+// and explains the failure. Package oracle says which steps are faulty; the
 // explainer does not see that. One build contains all bugs (package variants).
 //
 // The cache keeps the shrunk plans and their faulty steps. A plan is used for as long as it fails, so
@@ -33,7 +33,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"distsim/cmd/simctl/internal/explaineval/score"
+	"distsim/.ci/explaineval/score"
 	"distsim/internal/child"
 	"distsim/internal/zoo"
 )
@@ -46,7 +46,7 @@ type options struct {
 	cache, sets, bugs string
 	seeds, jobs       int
 
-	plain, lines, explain, cached, verbose bool
+	explain, cached, verbose bool
 }
 
 func main() {
@@ -56,8 +56,6 @@ func main() {
 	flag.StringVar(&o.bugs, "bugs", "", "only these bugs, by name or number, such as 5,32,TagReused")
 	flag.IntVar(&o.seeds, "seeds", 3, "hunts of each bug")
 	flag.IntVar(&o.jobs, "j", runtime.GOMAXPROCS(0), "parallel workers")
-	flag.BoolVar(&o.plain, "plain", true, "rank without source lines")
-	flag.BoolVar(&o.lines, "lines", true, "rank with source lines")
 	flag.BoolVar(&o.explain, "explain", true, "also compute the rest of the explanation, for the column printed")
 	flag.BoolVar(&o.cached, "cached", false, "skip the runs that are not in the cache")
 	flag.BoolVar(&o.verbose, "v", false, "show progress, and write each run's explanations and faulty steps into the cache")
@@ -138,7 +136,7 @@ func (o *options) runAll(ctx context.Context, worker string, bugs []*bug) ([][]*
 func (o *options) runOne(ctx context.Context, worker string, b *bug, run int) (*score.Result, error) {
 	job := b.job
 	job.Base, job.Files = 1+uint64(run-1)*baseStride, b.files(o.cache, run)
-	job.Plain, job.Lines, job.Explain, job.Verbose = o.plain, o.lines, o.explain, o.verbose
+	job.Explain, job.Verbose = o.explain, o.verbose
 	if b.problem != "" {
 		return &score.Result{Problem: b.problem}, nil
 	}

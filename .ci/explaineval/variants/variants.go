@@ -2,9 +2,8 @@
 // patch at run time.
 //
 // A changed function gets a variant in a file of its own, and the original starts with a call of it.
-// Variants keep the patched file's line numbers and their probes keep the function's name. The calls
-// have no probes. A changed constant or signature gives a variant to each function that uses it. A struct
-// has the fields of all its versions.
+// Variants keep the patched file's line numbers. A changed constant or signature gives a variant to each
+// function that uses it. A struct has the fields of all its versions.
 package variants
 
 import (
@@ -14,8 +13,6 @@ import (
 	"path"
 	"slices"
 	"strings"
-
-	"distsim/cmd/simctl/internal/instrument"
 )
 
 // Bug describes a bug that a [Merger] has added.
@@ -30,8 +27,6 @@ type Bug struct {
 
 // Merger collects bugs. All paths are relative to the module's root, with slashes.
 type Merger struct {
-	NoProbes bool // leave out the probes of explain --lines
-
 	originals map[string]*source
 	changes   []*change
 	flags     map[string]int // by package and constant, as in Bug.Funcs
@@ -39,7 +34,7 @@ type Merger struct {
 	bugs      int
 }
 
-// NewMerger starts with the files of all packages that get probes.
+// NewMerger starts with the files of all packages that patches may change.
 func NewMerger(files map[string][]byte) (*Merger, error) {
 	m := &Merger{originals: map[string]*source{}, flags: map[string]int{}, owners: map[string]bool{}}
 	for name, text := range files {
@@ -143,7 +138,7 @@ func (m *Merger) declsOf(dir string, patched map[string]*source) decls {
 	return all
 }
 
-// Files returns the merged sources with probes: the originals, and a file for each patch and file.
+// Files returns the merged sources: the originals, and a file for each patch and file.
 func (m *Merger) Files() (map[string][]byte, error) {
 	out := map[string][]byte{}
 	for name, s := range m.originals {
@@ -162,16 +157,4 @@ func (m *Merger) Files() (map[string][]byte, error) {
 		}
 	}
 	return out, nil
-}
-
-// probed adds probes to a text and parses it, for edits that get none.
-func (m *Merger) probed(name string, text []byte) (*source, error) {
-	if m.NoProbes {
-		return parse(name, text)
-	}
-	text, err := instrument.File(name, text)
-	if err != nil {
-		return nil, err
-	}
-	return parse(name, text)
 }

@@ -9,7 +9,7 @@ import (
 	"os"
 	"strings"
 
-	"distsim/cmd/simctl/internal/explaineval/oracle"
+	"distsim/.ci/explaineval/oracle"
 	"distsim/faults"
 	"distsim/internal/plan/planfile"
 	"distsim/internal/report/triage"

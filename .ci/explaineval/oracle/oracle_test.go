@@ -78,7 +78,7 @@ func wantFaulty(t *testing.T, s Subject, build func() sim.Node, want ...int) {
 }
 
 func TestStepsWithAnotherResultAreFaulty(t *testing.T) {
-	onlyPatched := Subject{Fields: []string{"cmd/simctl/internal/explaineval/oracle.ticker.onlyPatched"}}
+	onlyPatched := Subject{Fields: []string{".ci/explaineval/oracle.ticker.onlyPatched"}}
 	closure := func(t *ticker, env *sim.Env) {
 		if t.n == 2 {
 			t.later = pick(true, func() int { return 1 }, func() int { return 2 })

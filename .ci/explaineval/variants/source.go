@@ -114,7 +114,7 @@ func (all decls) addSpecs(s *source, d *ast.GenDecl) {
 	}
 }
 
-// funcKey names a function as its probes do.
+// funcKey names a function with its receiver, as in Node.onVote.
 func funcKey(d *ast.FuncDecl) string {
 	if d.Recv.NumFields() == 0 {
 		return d.Name.Name
