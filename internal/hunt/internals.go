@@ -1,17 +1,6 @@
 package hunt
 
-import (
-	"time"
-
-	"distsim/internal/doubt"
-	"distsim/internal/run"
-)
-
-// HostInternals is what simctl needs of a remote.Host beyond its API.
-type HostInternals struct {
-	CPUTime func() time.Duration
-	Values  func(of *run.Result, samples ...any) error
-}
+import "distsim/internal/doubt"
 
 // ReportInternals is what simctl needs of a scenarios.HuntReport beyond its API.
 type ReportInternals[Report any] struct {

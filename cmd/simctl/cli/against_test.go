@@ -72,7 +72,6 @@ func TestExplainAgainstOtherPrograms(t *testing.T) {
 	for text, want := range map[string]string{
 		"echo hello": "is not a simctl",
 		"exit 7":     "is not a simctl",
-		`echo 'simctl: there is no command "export"; see help' >&2; exit 2`: "cannot export runs yet",
 		`printf "a note\nsimctl: $2:5:1: there is no key calm" >&2; exit 2`: "rejects the shrunk plan: small.yaml:5:1",
 	} {
 		dir := t.TempDir()

@@ -203,8 +203,8 @@ func TestSweepFixedGoTest(t *testing.T) {
 	p.expect([]string{"fixed", storePlan, "--property", "linearizable"}, 3, `inconclusive`, `Add --against`)
 }
 
-// release is a released commit of distsim whose go tests answer simctl; those of firstRelease do not.
-const release, firstRelease = "e1f3121", "137f6ad"
+// release is an earlier release of distsim whose go tests answer simctl.
+const release = "e1f3121"
 
 // useRelease makes the module depend on a commit of distsim. Its files stay in the user's cache, because Go would
 // compile them again in any other folder.
@@ -225,22 +225,26 @@ func (p *project) useRelease(commit string) {
 	p.depend(dir)
 }
 
+// A test with another release of distsim is refused, and the remedy for --against works.
 func TestSweepAgainstOlderDistsim(t *testing.T) {
 	p := newProject(t)
-	if err := exec.Command("git", "cat-file", "-e", firstRelease).Run(); err != nil {
+	if err := exec.Command("git", "cat-file", "-e", release).Run(); err != nil {
 		testlevel.Missing(t, fmt.Errorf("needs the history of distsim: %w", err))
 	}
-	p.useRelease(firstRelease)
-	p.commit("oldest")
+	const refusal = `the test is built with distsim 0.10.0 or older, and this program with \d`
 	p.useRelease(release)
-	p.commit("old")
-	p.commit("old-bad", bug...)
+	p.commit("old", bug...)
+	p.expect([]string{"replay", storePlan}, 2, refusal, `go tool simctl`)
+
 	p.depend(p.checkout())
-	p.edit("offset = 0", "offset = 4")
-	p.expect(explainAgainst("old"), 0, `old passes this plan. First step that differs:\n< .* → sends to c1: .*5.*\n> .* → sends to c1: .*1`)
-	p.expect(explainAgainst("oldest"), 2, explanation, `a distsim that is too old`)
+	p.expect(explainAgainst("old"), 2, explanation, refusal, `git worktree add`)
 	p.edit()
-	p.expect([]string{"fixed", storePlan, "--against", "old-bad"}, 0, `crash.yaml: fixed\n`)
+	p.expect([]string{"fixed", storePlan, "--against", "old"}, 2, refusal, `git worktree add`)
+
+	p.git("worktree", "add", "-q", "--detach", "../../old", "old")
+	old := &project{invocation: &invocation{t: t, dir: filepath.Join(p.dir, "..", "..", "old", "app")}}
+	old.depend(p.checkout())
+	p.expect([]string{"fixed", storePlan, "--against", "../../old"}, 0, `crash.yaml: fixed\n`)
 }
 
 // A scenario is compared with the simctl of a revision.

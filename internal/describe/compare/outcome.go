@@ -112,7 +112,7 @@ func (c *comparison) sameEffect(x, y *portable.Record) bool {
 	return (x.Kind == y.Kind || sent(x) && sent(y)) && x.Name == y.Name && x.Peer == y.Peer && c.sameText(x, y)
 }
 
-// otherBytes reports whether two records are writes with different contents. Older builds may give only their lengths.
+// otherBytes reports whether two records are writes with different contents. A stored export may have only their lengths.
 func otherBytes(x, y *portable.Record) bool {
 	return x.Kind == sim.KindWrite.String() && y.Kind == x.Kind && (x.K != y.K || x.Digest != "" && y.Digest != "" && x.Digest != y.Digest)
 }

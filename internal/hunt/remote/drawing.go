@@ -2,7 +2,6 @@ package remote
 
 import (
 	"bytes"
-	"errors"
 
 	"distsim/internal/report/historypage"
 	"distsim/internal/run"
@@ -24,13 +23,11 @@ func drawingOf(r *run.Result, err error) *reply {
 func (h *Host) draw(q request) ([]byte, error) {
 	q.Draw = true
 	r, err := h.ask(&q)
-	switch {
-	case err != nil:
+	if err != nil {
 		return nil, err
-	case r.Problem != nil:
+	}
+	if r.Problem != nil {
 		return nil, r.Problem.error()
-	case r.Drawing == nil:
-		return nil, errors.New("the test's version of distsim cannot draw its history; upgrade it in go.mod")
 	}
 	return r.Drawing, nil
 }

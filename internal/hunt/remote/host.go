@@ -2,6 +2,7 @@ package remote
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/gob"
 	"errors"
@@ -17,8 +18,8 @@ import (
 	"distsim/faults"
 	"distsim/internal/child"
 	fields "distsim/internal/describe/values"
-	"distsim/internal/hunt"
 	"distsim/internal/run"
+	"distsim/internal/self"
 )
 
 // Host is a running go test that executes plans in the world of one test.
@@ -124,7 +125,7 @@ func pattern(test string) string {
 
 // meet waits for the test's connections.
 func (h *Host) meet(ctx context.Context, l net.Listener, pkg, test string) error {
-	gob.Register(text(""))
+	gob.Register(value{})
 	met := make(chan error, 1)
 	var conns []*conn
 	go func() {
@@ -161,7 +162,22 @@ func unmet(test, pkg, output string) string {
 	}
 }
 
-// accept takes as many connections as the first one announces.
+// A VersionError says that a test and the simctl that started it are built from different releases of distsim.
+type VersionError struct {
+	Test, Simctl string // "": it does not say
+}
+
+// Problem is the error without its remedy.
+func (e *VersionError) Problem() string {
+	const unknown = "0.10.0 or older"
+	return fmt.Sprintf("the test is built with distsim %s, and this program with %s; they must match", cmp.Or(e.Test, unknown), cmp.Or(e.Simctl, unknown))
+}
+
+func (e *VersionError) Error() string {
+	return e.Problem() + ". In the test's module, run 'go get -tool " + self.Simctl + "' once, and then use 'go tool simctl'"
+}
+
+// accept takes as many connections as the first one announces, and refuses another version.
 func accept(l net.Listener) (all []*conn, err error) {
 	for wanted := 1; len(all) < wanted; {
 		c, err := l.Accept()
@@ -174,6 +190,9 @@ func accept(l net.Listener) (all []*conn, err error) {
 			return all, err
 		}
 		wanted = x.said.Connections
+	}
+	if said := all[0].said.Version; said != version { // only now, since the test ends when all its connections are closed
+		return all, &VersionError{said, version}
 	}
 	return all, nil
 }
@@ -204,7 +223,6 @@ func (h *Host) ask(q *request) (*reply, error) {
 	c := <-h.conns
 	defer func() { h.conns <- c }()
 	var r reply
-	began := time.Now()
 	err := c.out.Encode(q)
 	if err == nil {
 		err = c.in.Decode(&r)
@@ -212,22 +230,12 @@ func (h *Host) ask(q *request) (*reply, error) {
 	if err != nil {
 		return nil, h.lost(err)
 	}
-	if r.CPU > 0 {
-		h.cpu.Store(int64(r.CPU))
-	} else {
-		h.cpu.Add(int64(time.Since(began)))
-	}
+	h.cpu.Store(int64(r.CPU))
 	return &r, nil
 }
 
-// Internals is for simctl, and not part of the API.
-func (h *Host) Internals() hunt.HostInternals {
-	return hunt.HostInternals{CPUTime: h.cpuTime, Values: h.values}
-}
-
-// cpuTime is that of the test and its guests until its latest reply. For a test whose distsim is too old to tell, it is the
-// real time of its runs.
-func (h *Host) cpuTime() time.Duration { return time.Duration(h.cpu.Load()) }
+// CPUTime is that of the test and its guests until its latest reply.
+func (h *Host) CPUTime() time.Duration { return time.Duration(h.cpu.Load()) }
 
 // ErrLost is the error of a Host whose test has ended or does not respond. It runs no further plans.
 var ErrLost = errors.New("the test ended in the middle of a run")

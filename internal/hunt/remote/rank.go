@@ -21,8 +21,8 @@ func (q *rankRequest) answer(s reduce.Subject, plan faults.Plan, property string
 	return &reply{Unusual: causes.Rank(s, failing, property, causes.RankOptions{Budget: q.Budget, Shown: q.Shown})}
 }
 
-// Rank is [causes.Rank] in the test's process. It returns nil if the test does not answer, or was built
-// with a version that cannot rank. The ranking cannot be stopped once it has begun.
+// Rank is [causes.Rank] in the test's process. It returns nil if the test does not answer.
+// The ranking cannot be stopped once it has begun.
 func (h *Host) Rank(failing *run.Result, property string, o causes.RankOptions) *causes.Unusual {
 	q, err := requestOf(failing.Plan, run.Options{Property: property})
 	if err != nil || o.Stop != nil && o.Stop() {

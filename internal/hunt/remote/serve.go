@@ -54,9 +54,9 @@ func ServeSubject(connections int, decode Decode, s reduce.Subject) error {
 
 // serve answers one connection.
 func serve(c net.Conn, connections int, decode Decode, s reduce.Subject) error {
-	gob.Register(text(""))
+	gob.Register(value{})
 	in, out := gob.NewDecoder(c), gob.NewEncoder(c)
-	if err := out.Encode(hello{connections, s.Sizes != nil}); err != nil {
+	if err := out.Encode(hello{version, connections, s.Sizes != nil}); err != nil {
 		return err
 	}
 	requests, over := make(chan request), make(chan struct{})
@@ -73,6 +73,12 @@ func serve(c net.Conn, connections int, decode Decode, s reduce.Subject) error {
 		}
 	}()
 	for q := range requests {
+		if q.Version != version { // a simctl that has not checked the hello may decode only this part of a reply
+			if err := out.Encode(struct{ Problem *problem }{&problem{Text: (&VersionError{version, q.Version}).Error()}}); err != nil {
+				return err
+			}
+			continue
+		}
 		r := q.answer(decode, s)
 		r.CPU = hunt.CPUTime()
 		if err := out.Encode(r); err != nil {
@@ -94,16 +100,18 @@ func (r *request) answer(decode Decode, s reduce.Subject) *reply {
 	if r.Rank != nil {
 		return r.Rank.answer(s, plan, r.Property)
 	}
-	if r.Values {
-		return r.valuesOf(s.Run(plan, r.options()))
-	}
 	if r.Read != nil {
 		return r.read(s.Run, plan)
 	}
 	if r.Draw {
 		return drawingOf(s.Run(plan, r.options()))
 	}
-	return replyOf(s.Run(plan, r.options()))
+	result, err := s.Run(plan, r.options())
+	out := replyOf(result, err)
+	if err == nil && r.Types != nil {
+		out.Operations = pack(result.Operations, r.Types)
+	}
+	return out
 }
 
 // exitUnless ends the process if the run under way does not end soon: nobody waits for it any

@@ -38,7 +38,7 @@ func (s hostSizes) Smaller(params []faults.Param) [][]faults.Param { return s.as
 
 // ask returns nothing if the test is gone: the next run reports that.
 func (s hostSizes) ask(params []faults.Param, smaller bool) [][]faults.Param {
-	r, err := s.host.ask(&request{Sizes: &sizesRequest{params, smaller}})
+	r, err := s.host.ask(&request{Version: version, Sizes: &sizesRequest{params, smaller}})
 	if err != nil {
 		return nil
 	}

@@ -15,6 +15,7 @@ import (
 	"distsim/internal/explain/causes"
 	"distsim/internal/plan/planfile"
 	"distsim/internal/run"
+	"distsim/internal/self"
 	"distsim/sim"
 	"distsim/sim/history"
 )
@@ -26,14 +27,20 @@ const (
 	TestVariable    = "SIM_SERVE_TEST"
 )
 
-// hello is what the other side says first, on each connection.
+// version is that of the protocol. Every release has its own, because a reply has most types of a run,
+// and gob silently drops the fields that only one side knows.
+const version = self.Version
+
+// hello is what the test says first, on each connection. Every version must be able to decode it.
 type hello struct {
+	Version     string
 	Connections int  // how many there will be in all
 	Sized       bool // the system has sizes
 }
 
 // request is a plan to run, and the options that make sense between processes.
 type request struct {
+	Version                           string
 	Plan                              []byte // as YAML
 	Records, Fingerprint, FreezeCheck bool
 	ListOperations, Brief             bool
@@ -47,42 +54,37 @@ type request struct {
 	Rank  *rankRequest  // ranks the steps of the plan for Property, instead of running it
 	Sizes *sizesRequest // in place of all the above
 
-	Shortcuts evidence.Shortcuts // older builds ignore them
-	Fields    bool               // likewise
-	Display   bool               // likewise
+	Shortcuts evidence.Shortcuts
+	Fields    bool
+	Display   bool
 
 	Draw bool // asks for Porcupine's visualization, instead of the run
 
-	Values bool     // asks for the history, instead of the run
-	Types  []string // that it has as values
+	Types []string // asks for the history even without the records, with the contents of these types
 
-	Read *fields.Request // of the one observer that crosses; older builds ignore it
+	Read *fields.Request // of the one observer that crosses
 
-	Witnesses *witness.Record // likewise
-	Names     []string        // likewise
+	Witnesses *witness.Record
+	Names     []string
 	Accept    doubt.Accepted
 }
 
 // reply is a finished run, or why there is none.
 type reply struct {
 	Problem *problem
-	CPU     time.Duration // of the process and its guests so far; older builds send none
+	CPU     time.Duration // of the process and its guests so far
 	run.Facts
 	Plan       []byte
 	Outside    string // why the plan is outside the fault model
 	Trace      *sim.Trace
 	Records    []sim.Record
-	Operations []history.Op  // as texts, with the records
-	Writes     []write       // with the records; older builds send none
-	Txns       transactions  // older builds send none
-	Named      []typedOp     // likewise
-	Typed      []typedOp     // some of the Operations, if there is a finding; older builds send none
-	Read       fields.Result // likewise
+	Operations []history.Op // packed; with the records, or for Types
+	Writes     []write      // with the records
+	Read       fields.Result
 
 	Sizes   [][]faults.Param // in place of all the above, for a sizesRequest
 	Unusual *causes.Unusual  // likewise, for a rankRequest
 	Drawing []byte           // likewise, for Draw
-	Values  *values          // likewise, for Values, with the Hash
 }
 
 // write is the hash of the bytes that a record wrote.
@@ -94,10 +96,6 @@ type problem struct {
 	Path []string // in the plan, such as faults, 3; nil: unknown
 }
 
-// text is an operation or an answer as people read it: other processes need not know the
-// types of a test.
-type text string
-
 func requestOf(plan faults.Plan, opt run.Options) (*request, error) {
 	if opt.Chooser != nil || opt.Explore != nil {
 		return nil, errors.New("a run in another process cannot be explored")
@@ -108,13 +106,8 @@ func requestOf(plan faults.Plan, opt run.Options) (*request, error) {
 	} else if opt.Observer != nil {
 		return nil, errors.New("a run in another process cannot be observed")
 	}
-	if plan.Expect != nil { // an older build would reject these keys
-		plan = plan.Clone()
-		plan.Expect.Original, plan.Expect.Unpinned, plan.Expect.Seeds = "", nil, nil
-		plan.Expect.Tested = nil
-	}
 	data, err := planfile.Encode(plan)
-	return &request{data, opt.Records, opt.Fingerprint, opt.FreezeCheck, opt.ListOperations, opt.Brief, opt.Property, opt.MaxRecords, opt.MinChaos, opt.Bound, opt.Budget, opt.Thorough, opt.Excerpt, nil, nil, opt.Shortcuts, opt.Fields, opt.Display, false, false, nil, read, opt.Witnesses, opt.Names, opt.Accept}, err
+	return &request{version, data, opt.Records, opt.Fingerprint, opt.FreezeCheck, opt.ListOperations, opt.Brief, opt.Property, opt.MaxRecords, opt.MinChaos, opt.Bound, opt.Budget, opt.Thorough, opt.Excerpt, nil, nil, opt.Shortcuts, opt.Fields, opt.Display, false, nil, read, opt.Witnesses, opt.Names, opt.Accept}, err
 }
 
 func (r *request) options() run.Options {
@@ -142,11 +135,11 @@ func replyOf(r *run.Result, err error) *reply {
 		return &reply{Problem: problemOf(err)}
 	}
 	out := &reply{Facts: r.Facts, Plan: data, Trace: r.Trace, Records: r.Trace.Records()}
-	if out.Records != nil {
-		out.Operations = texts(r.Operations)
-	}
-	if out.Records != nil && len(r.Findings) > 0 {
-		out.Typed = packHistory(r.Operations)
+	switch {
+	case out.Records != nil && len(r.Findings) > 0:
+		out.Operations = pack(r.Operations, outlineTypes().names())
+	case out.Records != nil:
+		out.Operations = pack(r.Operations, nil)
 	}
 	for i := range out.Records {
 		if digest, ok := r.Trace.Written(out.Records[i].Seq); ok {
@@ -157,35 +150,12 @@ func replyOf(r *run.Result, err error) *reply {
 		out.Outside = r.OutsideModel.Error()
 	}
 	out.Build, out.Findings, out.Properties, out.Begun = cmp.Or(r.Build, run.BuildID()), nil, nil, r.Beginnings()
-	out.Txns = transactionsOf(r.Findings)
-	out.Named = packNamed(r.Findings)
 	for i := range r.Findings {
-		out.Findings = append(out.Findings, *portable(&r.Findings[i]))
+		out.Findings = append(out.Findings, *packFinding(&r.Findings[i]))
 	}
 	for _, p := range r.Properties {
-		p.Finding = portable(p.Finding)
+		p.Finding = packFinding(p.Finding)
 		out.Properties = append(out.Properties, p)
-	}
-	return out
-}
-
-// portable is a finding whose operations are texts.
-func portable(f *run.Finding) *run.Finding {
-	if f == nil {
-		return nil
-	}
-	out := *f
-	out.Ops = texts(f.Ops)
-	return &out
-}
-
-// texts are operations as people read them.
-func texts(ops []history.Op) []history.Op {
-	var out []history.Op
-	for _, op := range ops {
-		op.Input, op.Output = text(op.Call()), text(fmt.Sprint(op.Output))
-		op.Life = nil // only checkers read it
-		out = append(out, op)
 	}
 	return out
 }
@@ -200,15 +170,8 @@ func (r *reply) result() (*run.Result, error) {
 		return nil, err
 	}
 	out := &run.Result{Plan: plan, Trace: sim.TraceOf(r.Trace, r.Records), Operations: r.Operations, Facts: r.Facts}
-	eachNamed(&out.Facts, restorer(r.Named))
-	r.Txns.restore(&out.Facts)
-	restore := restorer(r.Typed)
-	for i := range out.Operations {
-		restore(&out.Operations[i])
-	}
-	if out.GuestWork > 0 && !out.Guests.Any() { // older builds send no kinds, and no test of theirs has consoles
-		out.Guests.Go = len(out.GoGuests) > 0
-		out.Guests.Native = !out.Guests.Go
+	if err := errors.Join(unpackFindings(&out.Facts), outlineTypes().unpack(out.Operations)); err != nil {
+		return nil, err
 	}
 	for _, w := range r.Writes {
 		out.Trace.SetWritten(w.Seq, w.Digest)

@@ -24,7 +24,7 @@ func withDisplay(r *Run) (result *run.Result, note string) {
 		return first, "Timers, logs and leases are not shown, because the run did not repeat exactly when they were collected."
 	}
 	if again.Displayed == nil {
-		return first, "Timers, logs and leases are not shown, because the system has an Observer, or was built with an older distsim."
+		return first, "Timers, logs and leases are not shown, because the system has an Observer."
 	}
 	full := *first
 	full.Fields = again.Fields

@@ -43,11 +43,6 @@ func (r *Report) shrinkAgainst(ctx context.Context, search analysis.Search, boun
 	if err != nil {
 		return nil, nil, fmt.Errorf("--against: %w", err)
 	}
-	if u := small.Search.Unpinned; u != nil && compared.Verdict == "" { // an older distsim cannot run a minimized plan
-		if again, err := r.compareWith(ctx, r.Asked.Against, u.Plan); err == nil && again.Verdict != "" {
-			small.Search, compared = *u, again
-		}
-	}
 	if !bounds.KeepClients && r.listsTheBug(ctx, small.Search, compared) && ctx.Err() == nil {
 		bounds.KeepClients = true
 		if drawn, again, err := r.shrinkAgainst(ctx, search, bounds); err == nil && again.Verdict == "holds" {

@@ -82,11 +82,7 @@ func (r *Report) triage(ctx context.Context) error {
 	if err := r.checkGuests(); err != nil {
 		return err
 	}
-	failed := *r.Failed.Result
-	if e := r.From.Plan.Expect; e != nil { // a go test is not sent all of it, so its result lacks some
-		failed.Plan.Expect = e
-	}
-	f, err := analysis.Run(r.From.Scenario.Subject(), &failed, r.steps(ctx))
+	f, err := analysis.Run(r.From.Scenario.Subject(), r.Failed.Result, r.steps(ctx))
 	var search searchError
 	switch {
 	case err == nil:

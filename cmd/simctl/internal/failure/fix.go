@@ -131,7 +131,7 @@ func expected(file *subject.Plan) (string, error) {
 
 // measure records in a plan how it fails on the old version of its test. A property of "" is whichever it violates.
 func measure(ctx context.Context, file *subject.Plan, v *subject.Version, property string, stop func() bool) (string, error) {
-	plan, pinned := cause.Unpinned(file.Plan) // another version seldom has the pinned schedule, and an older distsim cannot run it
+	plan, pinned := cause.Unpinned(file.Plan) // another version seldom has the pinned schedule
 	old, failed, err := v.Try(ctx, plan)
 	if err != nil {
 		return "", err

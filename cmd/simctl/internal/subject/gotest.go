@@ -13,14 +13,11 @@ import (
 
 	"distsim/cmd/internal/projects"
 	"distsim/cmd/simctl/internal/revision"
-	"distsim/faults"
 	"distsim/internal/child"
 	"distsim/internal/delve"
 	"distsim/internal/hunt"
 	"distsim/internal/hunt/remote"
 	"distsim/internal/lazyregexp"
-	"distsim/internal/run"
-	"distsim/internal/self"
 	"distsim/internal/text/shell"
 	"distsim/scenarios"
 )
@@ -150,18 +147,15 @@ func (e *Env) startOther(ctx context.Context, dir string, env []string, test str
 	if err != nil {
 		return nil, fmt.Errorf("go cannot read that version: %w%s", err, repairIt)
 	}
-	if found, err := child.Go(ctx, dir, env, "list", "-find", "-e", "-f", "{{if .GoFiles}}{{.Name}}{{end}}", self.Prefix+"sim/simtest", self.Prefix+"internal/hunt/remote"); err == nil && found == "simtest" {
-		return nil, fmt.Errorf("that version uses a distsim that is too old to run plans for simctl%s", repairIt)
-	}
 	host, err := remote.StartWith(ctx, env, dir, path, test)
+	if other, ok := errors.AsType[*remote.VersionError](err); ok {
+		return nil, fmt.Errorf("in that version, %s%s", other.Problem(), matchIt)
+	}
 	if err != nil {
 		return nil, fmt.Errorf("in that version, %w%s", err, repairIt)
 	}
 	e.hosts = append(e.hosts, host)
-	return &scenarios.Scenario{Name: TestPrefix + path + "." + test, Budget: e.Budget, Elsewhere: func(plan faults.Plan, o run.Options) (*run.Result, error) {
-		plan.Expect = nil // an older distsim may not know all its keys
-		return host.Run(plan, o)
-	}}, nil
+	return &scenarios.Scenario{Name: TestPrefix + path + "." + test, Budget: e.Budget, Elsewhere: host.Run}, nil
 }
 
 func onlyTests(names []string) string {

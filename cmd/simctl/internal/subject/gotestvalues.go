@@ -22,7 +22,7 @@ var exportedTypes = []any{
 // FetchValues prepares the operations of a run for export. Those of a go test have mostly come as texts.
 func (s *Subject) FetchValues(r *run.Result) error {
 	if k, ok := s.kind.(*goTest); ok {
-		return k.host.Internals().Values(r, exportedTypes...)
+		return k.host.FetchValues(r, exportedTypes...)
 	}
 	return nil
 }

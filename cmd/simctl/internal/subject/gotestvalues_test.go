@@ -53,7 +53,7 @@ func TestHistoriesOfAnotherProcessAreExportedAlike(t *testing.T) {
 		must(err)
 		got, err := host.Run(plan, run.Options{Records: true})
 		must(err)
-		must(host.Internals().Values(got, exportedTypes...))
+		must(host.FetchValues(got, exportedTypes...))
 		lines := strings.Split(histories(got), "\n")
 		for i, line := range strings.Split(histories(want), "\n") {
 			if lines[i] != line {

@@ -34,8 +34,12 @@ const (
 // repairIt ends a message about a version that does not build or run.
 const repairIt = "\nName another version, or copy this one to a folder beside the current one, repair it there and name that folder."
 
-// tooOld ends a message about a version that rejects a plan.
-const tooOld = "\nIts test or its distsim may lack something that the plan uses; name a later version."
+// matchIt ends a message about a version with another release of distsim.
+const matchIt = "\nCopy that version to a folder beside the current one, as 'git worktree add ../old REVISION' does in the repository's root. " +
+	"Give its go.mod the same distsim as the current one, run 'go mod tidy' there, and name that folder."
+
+// lacksIt ends a message about a version that rejects a plan.
+const lacksIt = "\nIt may lack something that the plan uses; name a later version."
 
 // A Version runs the plans of a subject with other code: another scenario, another simctl, or other sources.
 type Version struct {
@@ -79,7 +83,7 @@ func (v *Version) Try(ctx context.Context, plan faults.Plan) (reduce.Subject, *r
 	}
 	r, err := v.test.Subject().Run(plan, run.Options{})
 	if err != nil {
-		err = fmt.Errorf("that version cannot run the plan: %w%s", err, tooOld)
+		err = fmt.Errorf("that version cannot run the plan: %w%s", err, lacksIt)
 	}
 	return v.test.Subject(), r, err
 }
@@ -182,8 +186,6 @@ func (v *Version) exported(ctx context.Context, plan faults.Plan, patience time.
 		return nil, errors.New("interrupted")
 	case errors.Is(limited.Err(), context.DeadlineExceeded):
 		return nil, fmt.Errorf("it did not finish the shrunk plan in %v", patience)
-	case strings.Contains(said, `no command "export"`):
-		return nil, errors.New("it is a simctl that cannot export runs yet; build it from newer sources, without the bug")
 	case said != "" && err != nil:
 		return nil, fmt.Errorf("it rejects the shrunk plan: %s", strings.ReplaceAll(said, dir+string(filepath.Separator), ""))
 	case unreadable != nil:
@@ -204,7 +206,7 @@ func runPatiently(ctx context.Context, test *scenarios.Scenario, plan faults.Pla
 	select {
 	case err := <-done:
 		if err != nil {
-			return nil, fmt.Errorf("that version cannot run the shrunk plan: %w%s", err, tooOld)
+			return nil, fmt.Errorf("that version cannot run the shrunk plan: %w%s", err, lacksIt)
 		}
 		return run, nil
 	case <-ctx.Done():

@@ -1,6 +1,8 @@
 package remote
 
 import (
+	"bytes"
+	"encoding/gob"
 	"reflect"
 	"slices"
 	"testing"
@@ -8,6 +10,7 @@ import (
 
 	"distsim/checker"
 	"distsim/checker/spec"
+	"distsim/faults"
 	"distsim/internal/check/visualize"
 	"distsim/internal/run"
 	"distsim/sim"
@@ -29,7 +32,10 @@ func TestNamedOperationsKeepTheTypesThatReportsRead(t *testing.T) {
 		findingOf(ops.Lock{Kind: ops.Acquire, Name: "a", Wait: time.Second}, ops.LockResult{Answer: ops.Granted, Token: 7}),
 		findingOf(ops.Kafka{Kind: ops.Send, Key: "k"}, ops.KafkaResult{Kind: ops.Send, Offset: 3}),
 		findingOf(ops.Txn{Steps: []ops.Step{{Kind: ops.StepRead, Key: "x"}}}, visualize.Described("a model's words")),
+		findingOf(ops.Txn{Steps: []ops.Step{{Kind: ops.StepRead, Key: "x"}}}, ops.TxnResult{Reads: []ops.TxnRead{{Key: "x", List: []string{"\xff"}}}}),
+		findingOf(ops.Txn{Steps: []ops.Step{{Kind: ops.StepRead, Key: "x"}}}, nil),
 	} {
+		f.Cycle = []checker.Dependency{{Kind: "rw", Key: "x", Text: "a sentence"}}
 		checkArrives(t, f, f)
 	}
 }
@@ -53,17 +59,6 @@ func TestNamedOperationsKeepTheirTexts(t *testing.T) {
 	checkArrives(t, findingOf(colour(1), colour(2)), findingOf(text("red"), text("red")))
 }
 
-func TestAnUnreadableOperationStaysAText(t *testing.T) {
-	sent := findingOf(ops.Decisions{At: "n3"}, map[string]string{})
-	packed := packNamed([]run.Finding{sent})
-	packed[0].Input.JSON = []byte(`{"At": 3}`)
-	facts := run.Facts{Findings: []run.Finding{*portable(&sent)}}
-	eachNamed(&facts, restorer(packed))
-	if got := facts.Findings[0].Ops[0].Input; got != text("decisions(n3)") {
-		t.Errorf("got the input %#v, want its text", got)
-	}
-}
-
 func TestTheHistoryOfAFailureKeepsTheTypesOfLocksAndTransactions(t *testing.T) {
 	var sent []history.Op
 	for _, f := range []run.Finding{
@@ -83,4 +78,37 @@ func TestTheHistoryOfAFailureKeepsTheTypesOfLocksAndTransactions(t *testing.T) {
 	if !reflect.DeepEqual(got, want) {
 		t.Errorf("got %#v, want %#v", got, want)
 	}
+}
+
+// checkArrives sends a finding to the other process, and compares what that receives.
+func checkArrives(t *testing.T, sent, want run.Finding) {
+	t.Helper()
+	r := &run.Result{Trace: sim.New(sim.Config{}).Trace()}
+	r.Findings, r.Properties = []run.Finding{sent}, []run.Property{{Finding: &sent}}
+	got := transmitted(t, r)
+	for _, f := range []run.Finding{got.Findings[0], *got.Properties[0].Finding} {
+		if !reflect.DeepEqual(f, want) {
+			t.Errorf("got %#v, want %#v", f, want)
+		}
+	}
+}
+
+// transmitted is what the other process receives of a result.
+func transmitted(t *testing.T, r *run.Result) *run.Result {
+	t.Helper()
+	r.Plan, r.Build = faults.Plan{Version: faults.Version, Scenario: "store", Seed: 1}, "other"
+	gob.Register(value{})
+	var wire bytes.Buffer
+	var received reply
+	if err := gob.NewEncoder(&wire).Encode(replyOf(r, nil)); err != nil {
+		t.Fatal(err)
+	}
+	if err := gob.NewDecoder(&wire).Decode(&received); err != nil {
+		t.Fatal(err)
+	}
+	got, err := received.result()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return got
 }
