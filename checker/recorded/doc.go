@@ -7,7 +7,7 @@
 //
 // [Checker] gives the same checkers by name to a simulated test whose clients append such lines to $SIM_HISTORY.
 //
-// Files are read as people save them: compressed by gzip, with a byte-order mark, in UTF-16, with
+// Files are read as people save them: compressed by gzip, in UTF-8 or in UTF-16 with a byte order mark, with
 // any line ends. A mistake is placed by line and column. Errors and the details of results are
 // one line, with the file's control characters escaped.
 //

@@ -6,6 +6,7 @@ import (
 	"io"
 
 	"distsim/internal/text/escape"
+	"distsim/internal/text/textfile"
 )
 
 // Limits of one operation. Real histories stay far below.
@@ -56,15 +57,17 @@ func (m *meter) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// unreadable words an error of the underlying reader.
-func unreadable(err error) string {
-	if errors.As(err, new(limitError)) {
-		return err.Error()
+// unreadable words an error of the underlying reader, which it has returned at a place.
+func (s *source) unreadable(at place, err error) error {
+	switch bad, invalid := errors.AsType[*textfile.Error](err); {
+	case invalid:
+		return s.at(place{bad.Line, bad.Column}, "%s", bad.Problem)
+	case errors.As(err, new(limitError)):
+		return s.at(at, "%v", err)
+	case errors.Is(err, io.ErrUnexpectedEOF):
+		return s.at(at, "the file is truncated")
 	}
-	if errors.Is(err, io.ErrUnexpectedEOF) {
-		return "the file is truncated"
-	}
-	return "cannot read further: " + err.Error()
+	return s.at(at, "cannot read further: %v", err)
 }
 
 // brief shortens a text of the file for a message.

@@ -68,7 +68,7 @@ func TestValuesCompareByTypeAndContent(t *testing.T) {
 	}{
 		{`4`, `"4"`, false}, {`"nil"`, `nil`, false}, {`:a`, `"a"`, false}, {`:a`, `a`, false}, {`true`, `"true"`, false},
 		{`1`, `1.0`, false}, {`["a b"]`, `["a" "b"]`, false}, {`[1 2 3]`, `#{1 2 3}`, false}, {`[1 2 3]`, `[3 2 1]`, false},
-		{`{:a [1]}`, `{:a 1}`, false}, {`#uuid "a"`, `"a"`, false}, {"\"\xe9\"", "\"\xe8\"", false}, {`"\ud83d\ude00"`, `"\ud83d\ude01"`, false},
+		{`{:a [1]}`, `{:a 1}`, false}, {`#uuid "a"`, `"a"`, false}, {`"\ud83d\ude00"`, `"\ud83d\ude01"`, false},
 		{`{:a 1, :b #{2 3}}`, `{:b #{3 2} :a 1}`, true}, {`[1 2 3]`, `(1 2 3)`, true}, {`1.50`, `15e-1`, true}, {`7N`, `+7`, true},
 		{`"\ud83d\ude00"`, `"😀"`, true}, {`##Inf`, `##Inf`, true}, {`nil`, `nil`, true}, {`["]" \] "\""]`, `["]" \] "\""]`, true},
 	} {
@@ -87,7 +87,7 @@ func TestJSONValuesCompareByTypeAndContent(t *testing.T) {
 	}{
 		{`1`, `1.0`, true}, {`[100]`, `[1e2]`, true}, {`0.05`, `5E-2`, true}, {`-0.0`, `0`, true}, {`{"a":1,"b":2}`, `{"b":2,"a":1}`, true},
 		{`"é"`, `"\u00e9"`, true}, {`1e999999999`, `10e999999998`, true},
-		{`1`, `"1"`, false}, {`"nil"`, `null`, false}, {`9007199254740993`, `9007199254740992.0`, false}, {"\"\\n\xe9\"", "\"\\n\xe8\"", false},
+		{`1`, `"1"`, false}, {`"nil"`, `null`, false}, {`9007199254740993`, `9007199254740992.0`, false},
 	} {
 		text := doneJSON("write", `,"value":`+c.wrote, "") + doneJSON("read", "", `,"value":`+c.read)
 		checkReadings(t, []reading{{c.wrote + " and " + c.read, text, Options{Model: Register}, "register " + verdictOf(c.equal).String()}})

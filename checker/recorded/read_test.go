@@ -36,8 +36,7 @@ const lost = `{:process 0, :type :invoke, :f :write, :value 1}
 // One history in all the forms in which it may come.
 func TestFormats(t *testing.T) {
 	units := utf16.Encode([]rune(lost))
-	wide, wideMarked := new(bytes.Buffer), bytes.NewBufferString("\xff\xfe")
-	binary.Write(wide, binary.LittleEndian, units)
+	wideMarked := bytes.NewBufferString("\xff\xfe")
 	binary.Write(wideMarked, binary.LittleEndian, units)
 	zipped := new(bytes.Buffer)
 	w := gzip.NewWriter(zipped)
@@ -60,12 +59,11 @@ func TestFormats(t *testing.T) {
 {"process":1,"type":"ok","f":"read","value":0}`,
 		"a JSON array": `[{"process":0,"type":"invoke","f":"write","value":1}, {"process":0,"type":"ok","f":"write","value":1},
  {"process":1,"type":"invoke","f":"read"}, {"process":1,"type":"ok","f":"read","value":0}]`,
-		"with a mark":           "\ufeff" + lost,
-		"from Windows":          strings.ReplaceAll(lost, "\n", "\r\n"),
-		"of an old Mac":         strings.ReplaceAll(lost, "\n", "\r"),
-		"UTF-16":                wideMarked.String(),
-		"UTF-16 without a mark": wide.String(),
-		"compressed":            zipped.String(),
+		"with a mark":   "\ufeff" + lost,
+		"from Windows":  strings.ReplaceAll(lost, "\n", "\r\n"),
+		"of an old Mac": strings.ReplaceAll(lost, "\n", "\r"),
+		"UTF-16":        wideMarked.String(),
+		"compressed":    zipped.String(),
 	} {
 		t.Run(name, func(t *testing.T) {
 			r, h := verdict(t, text, Options{Initial: "0"})
@@ -135,6 +133,9 @@ func TestMistakesHaveAPlace(t *testing.T) {
 		{"{:type :invoke, :f :read}", "h:1:1: the operation has no process"},
 		{strings.Repeat("[", 200), "h:1:103: values are nested more than 100 deep"},
 		{"{\"process\":0,\n", "h:1:13: unexpected end of JSON input"},
+		{"{:value \"\xe9\"}", "h:1:10: byte 0xe9 is not UTF-8; save the file as UTF-8"},
+		{"{\"process\":0,\"value\":\"\xe8\"}\n", "h:1:23: byte 0xe8 is not UTF-8; save the file as UTF-8"},
+		{"{\x00:\x00", "h:1:1: the file has a zero byte at its start"},
 		{"\x1f\x8bxx", "h: it looks compressed, but: "},
 	} {
 		if _, err := Read(strings.NewReader(c.text), Options{Name: "h"}); err == nil || !strings.HasPrefix(err.Error(), c.want) {

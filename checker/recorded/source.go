@@ -9,10 +9,8 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"golang.org/x/text/encoding/unicode"
-	"golang.org/x/text/transform"
-
 	"distsim/internal/text/escape"
+	"distsim/internal/text/textfile"
 )
 
 // source gives the characters of a file, and knows where it is.
@@ -35,7 +33,7 @@ type source struct {
 // end is what next returns at the end of the file.
 const end = -1
 
-// open prepares a file for reading, whatever it was saved as.
+// open prepares a file for reading. It may be compressed.
 func open(name string, r io.Reader) (*source, error) {
 	file := &meter{Reader: r}
 	raw := bufio.NewReaderSize(file, 1<<15)
@@ -46,13 +44,7 @@ func open(name string, r io.Reader) (*source, error) {
 		}
 		raw = bufio.NewReader(&meter{Reader: unzipped, compressed: file})
 	}
-	var decoder transform.Transformer = unicode.BOMOverride(transform.Nop)
-	if start, _ := raw.Peek(2); len(start) == 2 && start[0] != 0 && start[1] == 0 { // UTF-16 without a mark
-		decoder = unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM).NewDecoder()
-	} else if len(start) == 2 && start[0] == 0 && start[1] != 0 {
-		decoder = unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM).NewDecoder()
-	}
-	decoded := &meter{Reader: transform.NewReader(raw, decoder)}
+	decoded := &meter{Reader: textfile.NewReader(raw)}
 	return &source{name: name, text: bufio.NewReaderSize(decoded, 1<<16), line: 1, words: words(), texts: map[string]string{}, meter: decoded}, nil
 }
 
@@ -64,39 +56,18 @@ func (s *source) within(text string, at place) *source {
 	return &source{name: s.name, text: bufio.NewReaderSize(strings.NewReader(text), len(text)), line: at.line, column: at.column - 1, words: s.words}
 }
 
-// latin1 reads the bytes that are not UTF-8 as Latin-1, so that different ones stay different.
-func latin1(text []byte) []byte {
-	if utf8.Valid(text) {
-		return text
-	}
-	var out []byte
-	for len(text) > 0 {
-		r, size := utf8.DecodeRune(text)
-		if size == 1 {
-			r = rune(text[0])
-		}
-		out, text = utf8.AppendRune(out, r), text[size:]
-	}
-	return out
-}
-
 // words are those whose meaning is fixed.
 func words() map[string]form { return map[string]form{"nil": nil, "true": true, "false": false} }
 
 // next is the next character, or end.
 func (s *source) next() (rune, error) {
-	r, size, err := s.text.ReadRune()
+	r, _, err := s.text.ReadRune()
 	if err == io.EOF {
 		s.last = end
 		return end, nil
 	}
 	if err != nil {
-		return end, s.mistake("%s", unreadable(err))
-	}
-	if r == utf8.RuneError && size == 1 { // see latin1
-		s.text.UnreadByte()
-		c, _ := s.text.ReadByte()
-		r = rune(c)
+		return end, s.unreadable(place{s.line, s.column}, err)
 	}
 	if r == '\r' { // lines end with \r\n, \n or \r
 		r = '\n'
@@ -130,7 +101,7 @@ func (s *source) nextLine() ([]byte, error) {
 			} else if err == bufio.ErrBufferFull {
 				return nil, s.at(place{s.line + 1, 1}, tooLong)
 			} else if err != nil {
-				return nil, s.at(place{s.line + 1, 1}, "%s", unreadable(err))
+				return nil, s.unreadable(place{s.line + 1, 1}, err)
 			}
 			break
 		}
@@ -148,7 +119,7 @@ func (s *source) nextLine() ([]byte, error) {
 	} else {
 		s.rest = nil
 	}
-	return latin1(line), nil
+	return line, nil
 }
 
 // peek is the next character, which stays.
@@ -161,7 +132,7 @@ func (s *source) peek() (rune, error) {
 		return end, nil
 	}
 	if err != nil {
-		return end, s.mistake("%s", unreadable(err))
+		return end, s.unreadable(place{s.line, s.column}, err)
 	}
 	return r, s.text.UnreadRune()
 }

@@ -18,8 +18,8 @@ func TestDiffReadsExportedRunsInAnyEncoding(t *testing.T) {
 	run := strings.ReplaceAll(in.run("export", "plan.yaml", "--format", "jsonl").stdout, "\n", "\r\n") + "\r\n"
 	for _, e := range []encoding.Encoding{
 		unicode.UTF8BOM,
-		unicode.UTF16(unicode.LittleEndian, unicode.UseBOM), unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM),
-		unicode.UTF16(unicode.BigEndian, unicode.UseBOM), unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM),
+		unicode.UTF16(unicode.LittleEndian, unicode.UseBOM),
+		unicode.UTF16(unicode.BigEndian, unicode.UseBOM),
 	} {
 		data, _ := e.NewEncoder().Bytes([]byte(run))
 		if err := os.WriteFile(filepath.Join(in.dir, "run.jsonl"), data, 0o666); err != nil {

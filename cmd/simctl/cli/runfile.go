@@ -9,12 +9,10 @@ import (
 	"io/fs"
 	"os"
 
-	"golang.org/x/text/encoding/unicode"
-	"golang.org/x/text/transform"
-
 	"distsim/internal/describe/portable"
 	"distsim/internal/files"
 	"distsim/internal/text/limited"
+	"distsim/internal/text/textfile"
 )
 
 // maxRun bounds an exported run: several million records.
@@ -29,8 +27,8 @@ func readRunOrPlan(path string) (*portable.Run, []byte, error) {
 	defer f.Close()
 	in := bufio.NewReader(f)
 	head, _ := in.Peek(in.Size())
-	if text, _, _ := transform.Bytes(toUTF8(head), head); isRun(text) {
-		run, err := readRun(path, transform.NewReader(in, toUTF8(head)))
+	if text, _ := textfile.Decode(head); isRun(text) { // the head may end within a character
+		run, err := readRun(path, textfile.NewReader(in))
 		return run, nil, err
 	}
 	data, err := io.ReadAll(io.LimitReader(io.MultiReader(in, f), limited.Plan+1)) // f repeats an error that Peek took
@@ -41,17 +39,6 @@ func readRunOrPlan(path string) (*portable.Run, []byte, error) {
 		return nil, nil, fmt.Errorf("%s is neither a plan nor a run written by 'simctl export --format jsonl'", path)
 	}
 	return nil, data, nil
-}
-
-// toUTF8 decodes a text that begins with head: UTF-8 or UTF-16, with or without a byte order mark.
-func toUTF8(head []byte) transform.Transformer {
-	switch bytes.IndexByte(head, 0) {
-	case 0:
-		return unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM).NewDecoder()
-	case 1:
-		return unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM).NewDecoder()
-	}
-	return unicode.BOMOverride(transform.Nop)
 }
 
 // isRun tells an exported run from a plan by the beginning of the text.

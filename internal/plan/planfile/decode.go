@@ -40,7 +40,8 @@ func DecodeNamed(name string, data []byte, asks func(scenario string) ops.Vocabu
 	d := &decoder{file: name, names: names}
 	p := d.plan(root, asks)
 	if root.shape != mapping {
-		return p, foreign(textfile.UTF8(data), d.result())
+		text, _ := textfile.Decode(data) // parse has reported an error
+		return p, foreign(text, d.result())
 	}
 	if len(d.errs) == 0 {
 		if err := p.Check(); err != nil {

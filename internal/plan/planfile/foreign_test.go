@@ -19,13 +19,11 @@ func asUTF16(order binary.AppendByteOrder, text string) string {
 // What editors and shells save is the same plan.
 func TestEncodingsOfOnePlan(t *testing.T) {
 	for name, text := range map[string]string{
-		"with a mark":                      "\ufeff" + example,
-		"carriage returns":                 strings.ReplaceAll(example, "\n", "\r\n"),
-		"UTF-16, little-endian":            asUTF16(binary.LittleEndian, "\ufeff"+example),
-		"UTF-16, big-endian":               asUTF16(binary.BigEndian, "\ufeff"+example),
-		"UTF-16, little-endian, no mark":   asUTF16(binary.LittleEndian, example),
-		"UTF-16, big-endian, without mark": asUTF16(binary.BigEndian, example),
-		"True":                             strings.ReplaceAll(example, "lost: true", "lost: True"),
+		"with a mark":           "\ufeff" + example,
+		"carriage returns":      strings.ReplaceAll(example, "\n", "\r\n"),
+		"UTF-16, little-endian": asUTF16(binary.LittleEndian, "\ufeff"+example),
+		"UTF-16, big-endian":    asUTF16(binary.BigEndian, "\ufeff"+example),
+		"True":                  strings.ReplaceAll(example, "lost: true", "lost: True"),
 	} {
 		if p, err := Decode("p.yaml", []byte(text)); err != nil || !reflect.DeepEqual(p, examplePlan()) {
 			t.Errorf("%s: it is another plan (%v)", name, err)
@@ -45,7 +43,8 @@ func TestWhatIsNoYAMLIsCalledByItsName(t *testing.T) {
 		{"conflict", head + "<<<<<<< HEAD\nfaults: []\n=======\nfaults: drawn\n>>>>>>> other\n", "4:1: this is a git conflict marker"},
 		{"mail", "> version: 1\n> scenario: raft\n", "1:1: this line is quoted"},
 		{"comment in an operation", head + "workload:\n  - {op: c1 #1, get: {key: k1}, at: 1s}\n", "5:13: a # after a space begins a comment"},
-		{"another encoding", "version: 1\nscenario: r\xe4ft\n", "2:12: byte 0xe4 is not UTF-8; save the file in that encoding"},
+		{"another encoding", "version: 1\nscenario: r\xe4ft\n", "2:12: byte 0xe4 is not UTF-8; save the file as UTF-8"},
+		{"UTF-16 without a mark", asUTF16(binary.LittleEndian, example), "1:1: the file has a zero byte at its start"},
 		{"no dash", head + "faults:\n    isolate: {target: n1}\n    at: 1s\n    pause: {target: n1}\n    at: 2s\n", "8:5: at is already on line 6; remove one, or begin a new list item with a dash"},
 		{"comma in a number", entry("loss: {ppm: 10,000}", "at: 1s"), "5:20: a comma ends the number before it; write 10000"},
 		{"duration for for", entry("isolate: {target: n1}", "at: 1s", "duration: 1s"), `7:5: this fault has no key "duration"; did you mean for?`},

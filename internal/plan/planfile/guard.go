@@ -14,24 +14,14 @@ func checkBytes(name string, data []byte) error {
 	if len(data) > maxBytes {
 		return &Error{name, 1, 1, fmt.Sprintf("the file has %d bytes; a plan has at most %d", len(data), maxBytes)}
 	}
-	for i := 0; i < len(data); {
-		r, size := utf8.DecodeRune(data[i:])
-		switch {
-		case r == utf8.RuneError && size == 1:
-			return badByte(name, data, i, "is not UTF-8; save the file in that encoding")
-		case r < ' ' && r != '\n' && r != '\r' && r != '\t', r == 0x7f:
-			return badByte(name, data, i, "is a control character; a plan is plain text")
-		}
-		i += size
+	i := bytes.IndexFunc(data, func(r rune) bool { return r < ' ' && r != '\n' && r != '\r' && r != '\t' || r == 0x7f })
+	if i < 0 {
+		return nil
 	}
-	return nil
-}
-
-func badByte(name string, data []byte, i int, what string) error {
 	before := data[:i]
 	line := 1 + bytes.Count(before, []byte("\n"))
 	column := 1 + utf8.RuneCount(before[bytes.LastIndexByte(before, '\n')+1:])
-	return &Error{name, line, column, fmt.Sprintf("byte 0x%02x %s", data[i], what)}
+	return &Error{name, line, column, fmt.Sprintf("byte 0x%02x is a control character; a plan is plain text", data[i])}
 }
 
 // refused are the tokens that make one piece of YAML mean another, or that a

@@ -1,6 +1,7 @@
 package planfile
 
 import (
+	"errors"
 	"fmt"
 	"strconv"
 
@@ -96,7 +97,10 @@ func (n *node) key(path ...string) *node {
 
 // parse turns text into a tree; the tree is nil when there is nothing in it.
 func parse(name string, data []byte) (root *node, err error) {
-	data = textfile.UTF8(data)
+	data, err = textfile.Decode(data)
+	if bad, ok := errors.AsType[*textfile.Error](err); ok {
+		return nil, &Error{name, bad.Line, bad.Column, bad.Problem}
+	}
 	if err := checkBytes(name, data); err != nil {
 		return nil, err
 	}

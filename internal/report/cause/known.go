@@ -7,7 +7,6 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"unicode/utf8"
 
 	"distsim/internal/text/escape"
 	"distsim/internal/text/limited"
@@ -49,8 +48,12 @@ func Read(file string) (Known, error) {
 	if err != nil {
 		return nil, err
 	}
+	data, err = textfile.Decode(data)
+	if bad, ok := errors.AsType[*textfile.Error](err); ok {
+		return nil, fmt.Errorf("%s:%d: %s", escape.Line(file), bad.Line, bad.Problem)
+	}
 	p := parser{dir: filepath.Dir(file)}
-	if err := p.parse(string(textfile.UTF8(data))); err != nil {
+	if err := p.parse(string(data)); err != nil {
 		return nil, fmt.Errorf("%s:%d: %w", escape.Line(file), p.line, err)
 	}
 	return p.known, nil
@@ -77,9 +80,6 @@ func (p *parser) parse(text string) error {
 func (p *parser) read(line string) error {
 	if line == "" || strings.HasPrefix(line, "#") {
 		return nil
-	}
-	if !utf8.ValidString(line) {
-		return errors.New("this line is not UTF-8; save the file in that encoding")
 	}
 	key, value, found := strings.Cut(line, ":")
 	key, value = strings.ToLower(strings.TrimSpace(key)), strings.TrimSpace(value)

@@ -56,7 +56,7 @@ func TestReadNamesTheLineOfAnError(t *testing.T) {
 		start + "cause:  a\n":                     ":4: line 2 has this cause already",
 		start + "plan: gone.yaml\n":               ":4: there is no plan ",
 		start + "plan: small.yaml\nplan: x\n":     ":5: the cause on line 2 has a plan already",
-		start + "cause: \x85\n":                   ":4: this line is not UTF-8",
+		start + "cause: \x85\n":                   ":4: byte 0x85 is not UTF-8",
 		start + "cause: deterministic\n":          `:4: "deterministic" cannot be known`,
 		start + "cause: hang: a step\n":           `:4: "hang: a step" cannot be known`,
 		start + "cause: fair: inconclusive\n":     `:4: "fair: inconclusive" cannot be known`,

@@ -54,13 +54,16 @@ func readShard(path string) (*scenarios.HuntReport, error) {
 	if err != nil {
 		return nil, cmp.Or(errors.Unwrap(err), err)
 	}
+	if data, err = textfile.Decode(data); err != nil {
+		return nil, fmt.Errorf("it is no report (%w); %s", err, howTo)
+	}
 	var outer struct{ Shard json.RawMessage } // the report of a Maelstrom test
-	if json.Unmarshal(textfile.UTF8(data), &outer) == nil && outer.Shard != nil {
+	if json.Unmarshal(data, &outer) == nil && outer.Shard != nil {
 		data = outer.Shard
 	}
 	var rep scenarios.HuntReport
 	invalid := func(r hunt.ShardRun) bool { return !r.IsValid() }
-	switch err := json.Unmarshal(textfile.UTF8(data), &rep); {
+	switch err := json.Unmarshal(data, &rep); {
 	case err != nil:
 		return nil, fmt.Errorf("it is no report (%w); %s", err, howTo)
 	case rep.Version > version:

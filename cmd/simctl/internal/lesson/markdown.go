@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"strings"
 	"unicode"
-	"unicode/utf8"
 
 	"distsim/internal/lazyregexp"
 )
@@ -43,7 +42,7 @@ var (
 )
 
 func (p *parser) line(raw string, at int) error {
-	if line := strings.TrimSpace(raw); !utf8.ValidString(raw) || strings.ContainsFunc(line, steers) {
+	if line := strings.TrimSpace(raw); strings.ContainsFunc(line, steers) {
 		return fmt.Errorf("%q is not plain text; save the file as UTF-8, without control characters", line)
 	}
 	raw = strings.ReplaceAll(raw, "\t", "    ")

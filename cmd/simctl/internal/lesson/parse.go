@@ -6,8 +6,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	xunicode "golang.org/x/text/encoding/unicode"
-	"golang.org/x/text/transform"
+	"distsim/internal/text/textfile"
 )
 
 // Lesson is a file, read.
@@ -96,11 +95,11 @@ func (*Question) item() {}
 // Parse reads a lesson. Errors name file and line.
 func Parse(file, text string) (*Lesson, error) {
 	p := &parser{lesson: &Lesson{Name: strings.TrimSuffix(filepath.Base(file), ".md"), File: file, Seed: 1, line: 1}}
-	text, _, err := transform.String(xunicode.BOMOverride(transform.Nop), text)
-	if err != nil {
-		return nil, p.lesson.at(1, fmt.Errorf("%w; save the file as UTF-8", err))
+	decoded, err := textfile.Decode([]byte(text))
+	if bad, ok := errors.AsType[*textfile.Error](err); ok {
+		return nil, p.lesson.at(bad.Line, errors.New(bad.Problem))
 	}
-	text = strings.NewReplacer("\r\n", "\n", "\r", "\n", "\u00a0", " ").Replace(text)
+	text = strings.NewReplacer("\r\n", "\n", "\r", "\n", "\u00a0", " ").Replace(string(decoded))
 	p.lesson.Source = text
 	for i, line := range strings.Split(text, "\n") {
 		if err := p.line(line, i+1); err != nil {

@@ -5,6 +5,8 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+
+	"distsim/internal/text/textfile"
 )
 
 // stateVersion is that of the files that this build writes.
@@ -19,7 +21,11 @@ type State struct {
 // ReadState reads a file that Encode wrote; of an empty one nothing is done.
 func ReadState(data []byte) (*State, error) {
 	s := &State{Version: stateVersion, Lessons: map[string]Result{}}
-	if data = bytes.TrimPrefix(data, []byte("\ufeff")); len(data) == 0 {
+	data, err := textfile.Decode(data)
+	if err != nil {
+		return nil, fmt.Errorf("not a lesson progress file, or damaged: %w", err)
+	}
+	if len(data) == 0 {
 		return s, nil
 	}
 	var head struct{ Version int }

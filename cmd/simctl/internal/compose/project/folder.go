@@ -9,7 +9,6 @@ import (
 	"path"
 	"path/filepath"
 	"strings"
-	"unicode/utf8"
 
 	"distsim/internal/text/limited"
 	"distsim/internal/text/textfile"
@@ -97,18 +96,14 @@ func (f *folder) text(file string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	data = plainText(data)
-	for i, line := range bytes.Split(data, []byte("\n")) {
-		if !utf8.Valid(line) || bytes.IndexByte(line, 0) >= 0 {
-			return nil, fmt.Errorf("line %d is not UTF-8 text; save the file as UTF-8", i+1)
-		}
+	if data, err = textfile.Decode(data); err != nil {
+		return nil, err
+	}
+	data = bytes.ReplaceAll(bytes.ReplaceAll(data, []byte("\r\n"), []byte("\n")), []byte("\r"), []byte("\n"))
+	if before, _, found := bytes.Cut(data, []byte{0}); found {
+		return nil, fmt.Errorf("line %d is not UTF-8 text; save the file as UTF-8", 1+bytes.Count(before, []byte("\n")))
 	}
 	return data, nil
-}
-
-func plainText(data []byte) []byte {
-	data = bytes.ReplaceAll(textfile.UTF8(data), []byte("\r\n"), []byte("\n"))
-	return bytes.ReplaceAll(data, []byte("\r"), []byte("\n"))
 }
 
 func withoutPath(err error) error {

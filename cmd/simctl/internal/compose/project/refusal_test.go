@@ -189,7 +189,7 @@ func TestInvalidFilesNameTheLine(t *testing.T) {
 		"  s:\n    extends: {file: [a], service: b}":    "compose.yaml:4: extends",
 		"  s:\n    extends: nowhere":                    `compose.yaml:4: extends: compose.yaml has no service "nowhere"`,
 		"  s:\n    command: \"a\\0\"":                   "compose.yaml:4: a value has a NUL",
-		"  s:\n    command: caf\xe9":                    "compose.yaml: line 4 is not UTF-8",
+		"  s:\n    command: caf\xe9":                    "compose.yaml: line 4: byte 0xe9 is not UTF-8",
 		"---\n- a":                                      "compose.yaml:4: a Compose file must be a mapping",
 		"include: ['https://example.invalid/a.yaml']":   "compose.yaml:3: include: https://example.invalid/a.yaml is remote",
 		"include: ['oci://example.invalid/a']":          "is remote",
