@@ -7,11 +7,10 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"sync/atomic"
 	"syscall"
 
 	"distsim/faults"
-	"distsim/internal/child"
+	"distsim/internal/atomicfile"
 	"distsim/internal/plan/planfile"
 	"distsim/internal/text/escape"
 )
@@ -172,17 +171,16 @@ func (o *Out) replace(write func(io.Writer) error) error {
 			return err
 		}
 	}
-	f, err := createTemp(dir)
+	f, err := atomicfile.Create(dir, tempPrefix, 0o666)
 	if err != nil {
 		return err
 	}
-	defer child.Remove(f.Name())
-	err = write(f)
+	defer f.Discard()
+	err = write(f.File)
 	if o.old != nil {
 		err = errors.Join(err, f.Chmod(o.old.Mode().Perm()))
 	}
-	err = errors.Join(err, f.Sync(), f.Close())
-	if err != nil {
+	if err := errors.Join(err, f.Sync()); err != nil {
 		return err
 	}
 	if o.exclusive {
@@ -193,26 +191,11 @@ func (o *Out) replace(write func(io.Writer) error) error {
 	if err := o.kind.Check(o.Path); err != nil { // it may have changed during the work, or have been read since
 		return err
 	}
-	return os.Rename(f.Name(), o.target)
+	return f.Commit(o.target)
 }
 
-// tempName is how a file is called while it is written: by which process, and a number.
-const tempName = ".simctl-%d-%d"
-
-// createTemp is os.CreateTemp with the mode that the user's umask gives a file.
-func createTemp(dir string) (f *os.File, err error) {
-	for err = fs.ErrExist; errors.Is(err, fs.ErrExist); {
-		name := filepath.Join(dir, fmt.Sprintf(tempName, os.Getpid(), temps.Add(1)))
-		_, err = child.Create(func() (_ string, err error) {
-			f, err = os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o666)
-			return name, err
-		})
-	}
-	return f, err
-}
-
-// temps counts the temporary files, so that no name is used twice.
-var temps atomic.Uint64
+// tempPrefix begins the name of a file while it is written.
+const tempPrefix = ".simctl-"
 
 // CheckDir fails when a folder cannot take files, or cannot be made with its missing parents.
 func CheckDir(dir string) error {
@@ -258,11 +241,11 @@ func RemoveEmpty(dir string, n int) {
 
 // checkWritable tries to make a file in a folder; nothing stays behind.
 func checkWritable(dir string) error {
-	f, err := createTemp(dir)
+	f, err := atomicfile.Create(dir, tempPrefix, 0o666)
 	if err != nil {
 		return Cannot("write into", dir, err)
 	}
-	defer child.Remove(f.Name())
+	defer f.Discard()
 	return f.Close()
 }
 
@@ -316,7 +299,7 @@ func RemoveLeftovers(dir string) {
 	entries, _ := os.ReadDir(dir)
 	for _, e := range entries {
 		var pid, n int
-		if _, err := fmt.Sscanf(e.Name(), tempName, &pid, &n); err == nil && hasEnded(pid) {
+		if _, err := fmt.Sscanf(e.Name(), tempPrefix+"%d-%d", &pid, &n); err == nil && hasEnded(pid) {
 			os.Remove(filepath.Join(dir, e.Name()))
 		}
 	}

@@ -11,6 +11,7 @@ import (
 
 	"distsim/.ci/explaineval/oracle"
 	"distsim/faults"
+	"distsim/internal/atomicfile"
 	"distsim/internal/plan/planfile"
 	"distsim/internal/report/triage"
 	"distsim/internal/run"
@@ -68,16 +69,7 @@ func (w *worker) store(c *counterexample) error {
 	if err != nil {
 		return err
 	}
-	return writeFile(w.Files+".json", data)
-}
-
-// writeFile leaves no partial file if the process is killed.
-func writeFile(name string, data []byte) error {
-	temporary := fmt.Sprintf("%s.%d", name, os.Getpid())
-	if err := os.WriteFile(temporary, data, 0o666); err != nil {
-		return err
-	}
-	return os.Rename(temporary, name)
+	return atomicfile.Write(w.Files+".json", data, 0o666)
 }
 
 // replay reads a shrunk plan into c and runs it. It is an error if the run no longer fails.

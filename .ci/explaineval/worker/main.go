@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"distsim/.ci/explaineval/score"
+	"distsim/internal/atomicfile"
 	"distsim/internal/explain/causes"
 	"distsim/internal/report/triage"
 	"distsim/internal/run"
@@ -84,7 +85,7 @@ func (w *worker) score(c *counterexample) (r score.Result, err error) {
 			fmt.Fprintf(&w.log, "  record %d  %v  %s  %s\n", s.Record, time.Duration(s.At), s.Node, s.Type)
 		}
 	}
-	return r, writeFile(w.Files+".txt", w.log.Bytes())
+	return r, atomicfile.Write(w.Files+".txt", w.log.Bytes(), 0o666)
 }
 
 // explain returns the run with its records, and an explanation without a ranking. That is empty unless

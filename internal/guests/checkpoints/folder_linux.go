@@ -12,6 +12,8 @@ import (
 	"path/filepath"
 	"syscall"
 	"time"
+
+	"distsim/internal/atomicfile"
 )
 
 // makePrivate reports whether a folder is the user's own, and closes it to others.
@@ -123,7 +125,7 @@ type Writer struct {
 // A sink is the temporary file behind a Writer.
 type sink struct {
 	folder *Folder
-	file   *os.File // nil until the first write
+	file   *atomicfile.File // nil until the first write
 	size   int64
 	sum    uint32
 }
@@ -146,7 +148,7 @@ func (s *sink) Write(b []byte) (n int, err error) {
 	}
 	if s.file == nil {
 		_ = os.Mkdir(f.path, 0o700) // it may exist
-		if s.file, err = os.CreateTemp(f.path, "*.partial"); err != nil {
+		if s.file, err = atomicfile.Create(f.path, "partial-", 0o600); err != nil {
 			return 0, err
 		}
 	}
@@ -165,7 +167,7 @@ func (w *Writer) Commit() bool {
 	if err == nil {
 		_, err = s.Write(binary.LittleEndian.AppendUint32(nil, s.sum))
 	}
-	if err != nil || s.file.Close() != nil || os.Rename(s.file.Name(), filepath.Join(s.folder.path, w.name)) != nil {
+	if err != nil || s.file.Commit(filepath.Join(s.folder.path, w.name)) != nil {
 		w.Abandon()
 		return false
 	}
@@ -179,7 +181,6 @@ func (w *Writer) Commit() bool {
 // Abandon removes what has been written.
 func (w *Writer) Abandon() {
 	if f := w.sink.file; f != nil {
-		f.Close()
-		_ = os.Remove(f.Name()) // or else Trim does
+		f.Discard()
 	}
 }

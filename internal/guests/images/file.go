@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 	"sync"
 
+	"distsim/internal/atomicfile"
 	"distsim/internal/guests/build"
 	"distsim/internal/guests/hostfile"
 	"distsim/internal/kernel/volume"
@@ -45,7 +46,7 @@ func (r Recipe) cachedFile(file string) error {
 	if !ok {
 		return fmt.Errorf("the program has not written /%s", filepath.Base(file))
 	}
-	if err := replace(file, content); err != nil {
+	if err := atomicfile.Write(file, content, 0o600); err != nil {
 		return err
 	}
 	return store(entry, fmt.Append(nil, hostfile.Sum(content)), used)

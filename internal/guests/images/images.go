@@ -12,6 +12,7 @@ import (
 	"strings"
 	"sync"
 
+	"distsim/internal/atomicfile"
 	"distsim/internal/guests/build"
 	"distsim/internal/guests/hostfile"
 	"distsim/internal/guests/system"
@@ -102,16 +103,7 @@ func parse(snapshot []byte) (*Image, error) {
 func store(file string, snapshot []byte, used map[string]uint64) error {
 	list, _ := json.Marshal(used) // it has only strings and numbers
 	entry := append(fmt.Appendf(nil, "%s%s\n", version, list), snapshot...)
-	return replace(file, binary.BigEndian.AppendUint64(entry, hostfile.Sum(entry)))
-}
-
-func replace(file string, content []byte) error {
-	temporary := file + ".new" // the folder is locked
-	defer os.Remove(temporary)
-	if err := os.WriteFile(temporary, content, 0o600); err != nil {
-		return err
-	}
-	return os.Rename(temporary, file)
+	return atomicfile.Write(file, binary.BigEndian.AppendUint64(entry, hostfile.Sum(entry)), 0o600)
 }
 
 // load returns what store was given, or nil unless the entry is good.

@@ -19,7 +19,7 @@ import (
 	"github.com/google/go-containerregistry/pkg/name"
 	v1 "github.com/google/go-containerregistry/pkg/v1"
 
-	"distsim/internal/child"
+	"distsim/internal/atomicfile"
 )
 
 // storeLimit is the size beyond which the files that no process uses are removed, the least recently used first.
@@ -62,19 +62,12 @@ func (s store) path(kind, digest string) string { return filepath.Join(string(s)
 
 // write makes a file. fill writes its content, leaves the offset after that, and returns the summary.
 func (s store) write(kind, digest string, fill func(*os.File) (summary []byte, err error)) error {
-	var f *os.File
-	temporary, err := child.Create(func() (path string, err error) {
-		if f, err = os.CreateTemp(string(s), version+partialKind); err != nil {
-			return "", err
-		}
-		return f.Name(), nil
-	})
+	f, err := atomicfile.Create(string(s), version+partialKind, 0o600)
 	if err != nil {
 		return err
 	}
-	defer child.Remove(temporary)
-	defer f.Close()
-	summary, err := fill(f)
+	defer f.Discard()
+	summary, err := fill(f.File)
 	if err != nil {
 		return err
 	}
@@ -91,7 +84,7 @@ func (s store) write(kind, digest string, fill func(*os.File) (summary []byte, e
 	if _, valid := summaryOf(final); valid { // another process was faster, and may hold it
 		return nil
 	}
-	return os.Rename(temporary, final)
+	return f.Commit(final)
 }
 
 func summaryOf(file string) (summary []byte, valid bool) {

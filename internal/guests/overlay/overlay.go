@@ -22,6 +22,7 @@ import (
 	"slices"
 	"strings"
 
+	"distsim/internal/atomicfile"
 	"distsim/internal/guests/system"
 	"distsim/internal/self"
 	"distsim/internal/semantics"
@@ -80,13 +81,10 @@ func Write(goroot, file string) error {
 		replace[filepath.Join(src, name)] = filepath.Join(dir, flat)
 	}
 	text, err := json.MarshalIndent(struct{ Replace map[string]string }{replace}, "", "\t")
-	if err == nil {
-		err = os.WriteFile(file+".new", text, 0o666)
-	}
 	if err != nil {
 		return err
 	}
-	return os.Rename(file+".new", file)
+	return atomicfile.Write(file, text, 0o666)
 }
 
 // newFiles are those that the standard library does not have, by name.

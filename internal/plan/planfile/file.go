@@ -3,10 +3,9 @@ package planfile
 import (
 	"errors"
 	"fmt"
-	"os"            //simlint:allow os a plan's file is read before and written after a run, never by a node
-	"path/filepath" //simlint:allow os the file's own directory, on whatever platform this is
 
 	"distsim/faults"
+	"distsim/internal/atomicfile"
 	"distsim/internal/text/limited"
 )
 
@@ -29,17 +28,7 @@ func Write(path string, p faults.Plan) error {
 	if err != nil {
 		return err
 	}
-	f, err := os.CreateTemp(filepath.Dir(path), "."+filepath.Base(path)+".*")
-	if err != nil {
-		return fmt.Errorf("writing the plan: %w", err)
-	}
-	_, err = f.Write(data)
-	err = errors.Join(err, f.Chmod(0o644), f.Sync(), f.Close())
-	if err == nil {
-		err = os.Rename(f.Name(), path)
-	}
-	if err != nil {
-		os.Remove(f.Name())
+	if err := atomicfile.Write(path, data, 0o644); err != nil {
 		return fmt.Errorf("writing the plan: %w", err)
 	}
 	return nil
