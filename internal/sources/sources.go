@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"distsim/internal/child"
+	"distsim/internal/golist"
 	"distsim/internal/self"
 )
 
@@ -32,11 +33,13 @@ func Find(ctx context.Context, pkg string, dirs ...string) (Module, error) {
 			return Module{}, fmt.Errorf("%s is not a directory", dir)
 		}
 		for _, env := range [][]string{{"GOWORK=off"}, nil} { // a module comes before the workspace around it
-			out, err := child.Go(ctx, dir, env, "list", "-find", "-f", "{{.Module.GoVersion}},{{.Module.Dir}}", pkg)
+			found, err := golist.In(ctx, dir, env...).First("Module", "-find", pkg)
+			if err == nil && found.Module.Path == "" { // it is in GOPATH
+				continue
+			}
 			exit, failed := errors.AsType[*child.Error](err)
 			if !failed {
-				version, root, _ := strings.Cut(out, ",")
-				return Module{From: dir, Dir: root, Go: version}, err
+				return Module{From: dir, Dir: found.Module.Dir, Go: found.Module.GoVersion}, err
 			}
 			if text := exit.Message; !strings.Contains(text, "is not in std") && !strings.Contains(text, "go.mod file not found") {
 				reason = " (" + strings.Join(strings.Fields(text), " ") + ")" // not just absent: a broken go.mod, say

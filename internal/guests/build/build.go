@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"distsim/internal/child"
+	"distsim/internal/golist"
 	"distsim/internal/guests"
 	"distsim/internal/guests/cover"
 	"distsim/internal/guests/hostfile"
@@ -131,6 +132,15 @@ type job struct {
 }
 
 func (j *job) run(args ...string) ([]byte, error) { return j.tools.run(j.Dir, j.env, args...) }
+
+// dependencies lists some fields of the target and of all packages that it uses. The target is last.
+func (j *job) dependencies(env []string, fields string, flags ...string) ([]golist.Package, error) {
+	run := golist.Go(func(args ...string) (string, error) {
+		out, err := j.tools.run(j.Dir, env, args...)
+		return string(out), err
+	})
+	return run.List(fields, append(flags, "-deps", "-buildvcs=false", "-tags", j.tags(), j.Package)...)
+}
 
 // fetch makes the job's folder a module that requires a package. Unlike go install, this accepts modules
 // with replace directives.

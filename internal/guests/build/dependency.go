@@ -9,9 +9,6 @@ import (
 	"strings"
 )
 
-// modulesFormat lists the module of each package, as path@version. A replaced module does not have that version.
-const modulesFormat = `{{with .Module}}{{.Path}}@{{if .Replace}}(replaced){{else}}{{.Version}}{{end}}{{end}}`
-
 // require gives the job a copy of its go.mod, in a folder, that requires another version of one module.
 func (j *job) require(moduleAtVersion, folder string) error {
 	j.env = []string{"GOWORK=off"}
@@ -35,10 +32,18 @@ func (j *job) require(moduleAtVersion, folder string) error {
 		return err
 	}
 	// This also adds what that version needs to the copy.
-	if out, err = j.run("list", "-deps", "-buildvcs=false", "-tags", j.tags(), "-f", modulesFormat, j.Package); err != nil {
+	all, err := j.dependencies(j.env, "Module")
+	if err != nil {
 		return err
 	}
-	return checkUsed(j.Package, moduleAtVersion, strings.Fields(string(out)))
+	var used []string
+	for _, p := range all {
+		if p.Module.Replace != nil { // it does not have its version
+			p.Module.Version = "(replaced)"
+		}
+		used = append(used, p.Module.Path+"@"+p.Module.Version)
+	}
+	return checkUsed(j.Package, moduleAtVersion, used)
 }
 
 // checkUsed prevents a test of another version than the one asked for.

@@ -11,29 +11,26 @@ import (
 	"distsim/internal/testcache"
 )
 
-// sourcesFormat lists the name of each package that was asked for, and the sources of all but the standard library.
-const sourcesFormat = `{{if not .DepOnly}}name {{.Name}}
-{{end}}{{if not .Standard}}source {{.Dir}}
-{{with .Module}}source {{.GoMod}}
-{{end}}{{range .EmbedFiles}}source {{$.Dir}}/{{.}}
-{{end}}{{end}}`
-
 // inspect checks that the package is a program. It also tells go test which files and variables the program is made of.
 func (j *job) inspect() error {
 	if j.Test { // the running binary is made of the same sources
 		return nil
 	}
-	out, err := j.run("list", "-e", "-deps", "-buildvcs=false", "-tags", j.tags(), "-f", sourcesFormat, j.Package)
+	all, err := j.dependencies(j.env, "Name,Dir,DepOnly,Standard,Module,EmbedFiles", "-e")
 	if err != nil {
 		return err
 	}
 	sources := slices.Clone(j.tools.moduleFiles)
-	for line := range strings.Lines(string(out)) {
-		switch what, value, _ := strings.Cut(strings.TrimSuffix(line, "\n"), " "); {
-		case what == "name" && value != "main":
-			return fmt.Errorf("%s is package %s, not a program; name a main package, or call the library from a guest.Func", j.Package, value)
-		case what == "source":
-			sources = append(sources, value)
+	for _, p := range all {
+		if !p.DepOnly && p.Name != "main" {
+			return fmt.Errorf("%s is package %s, not a program; name a main package, or call the library from a guest.Func", j.Package, p.Name)
+		}
+		if p.Standard {
+			continue
+		}
+		sources = append(sources, p.Dir, p.Module.GoMod)
+		for _, name := range p.EmbedFiles {
+			sources = append(sources, filepath.Join(p.Dir, name))
 		}
 	}
 	slices.Sort(sources)
@@ -47,10 +44,14 @@ func (j *job) inspect() error {
 }
 
 // cgoPackages lists those of the program that have C code if cgo is enabled.
-func (j *job) cgoPackages() []string {
-	out, _ := j.tools.run(j.Dir, j.withCgo(), "list", "-deps", fmt.Sprint("-test=", j.Test), "-buildvcs=false", "-tags", j.tags(),
-		"-f", `{{if and .CgoFiles (not .Standard)}}{{.ImportPath}}{{end}}`, j.Package) // the build reports an error
-	return strings.FieldsFunc(string(out), func(r rune) bool { return r == '\n' })
+func (j *job) cgoPackages() (paths []string) {
+	all, _ := j.dependencies(j.withCgo(), "ImportPath,Standard,CgoFiles", fmt.Sprint("-test=", j.Test)) // the build reports an error
+	for _, p := range all {
+		if len(p.CgoFiles) > 0 && !p.Standard {
+			paths = append(paths, p.ImportPath)
+		}
+	}
+	return paths
 }
 
 func (j *job) withCgo() []string { return append([]string{"CGO_ENABLED=1"}, j.env...) }

@@ -10,16 +10,10 @@ import (
 	"slices"
 	"strings"
 
+	"distsim/internal/golist"
 	"distsim/internal/guests/overlay"
 	"distsim/internal/guests/rewrite"
 )
-
-// A listed package is one of the program, as go list describes it.
-type listed struct {
-	ImportPath, Name, Dir string
-	GoFiles               []string
-	Module                *struct{ Path, Version, Dir, GoMod string }
-}
 
 // observeState gives the job an overlay with which the program reports the State of its target.
 func (j *job) observeState() error {
@@ -44,7 +38,7 @@ func (j *job) observeState() error {
 	if err != nil {
 		return err
 	}
-	p := all[slices.IndexFunc(all, func(p listed) bool { return p.ImportPath == owner.ImportPath })]
+	p := all[slices.IndexFunc(all, func(p golist.Package) bool { return p.ImportPath == owner.ImportPath })]
 	if j.tools.inModuleCache(p.Dir) {
 		files, err = j.moveOutOfCache(p, files)
 	}
@@ -54,20 +48,13 @@ func (j *job) observeState() error {
 }
 
 // listSources lists the packages outside the standard library. The target is last.
-func (j *job) listSources() (all []listed, err error) {
-	out, err := j.run("list", "-deps", "-buildvcs=false", "-tags", j.tags(), "-json=ImportPath,Name,Dir,GoFiles,Module", j.Package)
-	for d := json.NewDecoder(bytes.NewReader(out)); err == nil && d.More(); {
-		var p listed
-		err = d.Decode(&p)
-		if p.Module != nil {
-			all = append(all, p)
-		}
-	}
-	return all, err
+func (j *job) listSources() ([]golist.Package, error) {
+	all, err := j.dependencies(j.env, "ImportPath,Name,Dir,GoFiles,Module")
+	return slices.DeleteFunc(all, func(p golist.Package) bool { return p.Module.Path == "" }), err
 }
 
 // searched returns the packages in which a type is looked for. A bare name is not looked for in downloaded libraries.
-func (j *job) searched(all []listed, typeName string) (packages []rewrite.Package) {
+func (j *job) searched(all []golist.Package, typeName string) (packages []rewrite.Package) {
 	for _, p := range all {
 		own := p.Module.Path == all[len(all)-1].Module.Path || !j.tools.inModuleCache(p.Dir)
 		if !own && !strings.Contains(typeName, ".") {
@@ -84,7 +71,7 @@ func (j *job) searched(all []listed, typeName string) (packages []rewrite.Packag
 
 // moveOutOfCache adapts an overlay of a downloaded package, since the go command allows none in its module cache.
 // The overlay then replaces the package's module by a link to its folder, and has the files under that link.
-func (j *job) moveOutOfCache(p listed, files map[string]string) (map[string]string, error) {
+func (j *job) moveOutOfCache(p golist.Package, files map[string]string) (map[string]string, error) {
 	link := j.output + "-module"
 	_ = os.Remove(link) // of an earlier build
 	if err := os.Symlink(p.Module.Dir, link); err != nil {

@@ -15,24 +15,21 @@ import (
 	"distsim/internal/guests/system/wire"
 )
 
-const packagesFormat = "{{with .Module}}{{$.ImportPath}}\t{{.Path}}{{with .Version}}@{{.}}{{end}}\t{{.Dir}}\t{{.Main}}{{end}}"
-
 // listPackages sets j.packages.
 func (j *job) listPackages() error {
-	out, err := j.run("list", "-deps", fmt.Sprint("-test=", j.Test), "-buildvcs=false", "-tags", j.tags(), "-f", packagesFormat, j.Package)
+	all, err := j.dependencies(j.env, "ImportPath,Module", fmt.Sprint("-test=", j.Test))
 	j.packages = nil
 	module := ""
-	for _, line := range slices.Backward(strings.Split(string(out), "\n")) { // the target is last
-		f := strings.Split(line, "\t")
-		if len(f) != 4 || j.Test && strings.HasSuffix(f[0], ".test") {
+	for _, p := range slices.Backward(all) {
+		if p.Module.Path == "" || j.Test && strings.HasSuffix(p.ImportPath, ".test") {
 			continue
 		}
-		path, _, _ := strings.Cut(f[0], " [") // compiled again for the test
-		own := (f[1] == module || f[3] == "true") && wire.OfProgram(path, path+"/")
+		path, in := p.Path(), p.Module.Versioned()
+		own := (in == module || p.Module.Main) && wire.OfProgram(path, path+"/")
 		if module == "" {
-			module, own = f[1], true
+			module, own = in, true
 		}
-		j.packages = append(j.packages, guests.Package{Path: path, Module: f[1], ModuleDir: f[2], Own: own})
+		j.packages = append(j.packages, guests.Package{Path: path, Module: in, ModuleDir: p.Module.Dir, Own: own})
 	}
 	return err
 }

@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 
 	"distsim/internal/child"
+	"distsim/internal/golist"
 	"distsim/internal/self"
 	"distsim/internal/sources"
 )
@@ -49,7 +50,7 @@ func fill(ctx context.Context, distsim sources.Module, dir string, files map[str
 	if _, err := child.Go(ctx, dir, env, "mod", "edit", "-require="+self.Module+"@v0.0.0", "-replace="+self.Module+"="+distsim.Dir, "-tool="+self.Simctl); err != nil {
 		return err
 	}
-	_, err := child.Go(ctx, dir, env, "list", "-mod=mod", "-deps", "-test", ".", self.Simctl) // adds what distsim itself requires
+	_, err := golist.In(ctx, dir, env...).List("ImportPath", "-mod=mod", "-deps", "-test", ".", self.Simctl) // adds what distsim itself requires
 	return err
 }
 

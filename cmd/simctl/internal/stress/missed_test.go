@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"distsim/internal/dev/sweep"
+	"distsim/internal/golist"
 )
 
 func TestSweepGoTestRunsOnlyWhatTheSimulatorHas(t *testing.T) {
@@ -41,7 +42,7 @@ func TestSweepDialAfterTheTimeoutIsNoError(t *testing.T) {
 }
 
 func TestNativeBinaryThatCannotStartIsAnError(t *testing.T) {
-	p := &Package{source: source{Dir: t.TempDir()}}
+	p := &Package{source: golist.Package{Dir: t.TempDir()}}
 	p.real.file = filepath.Join(p.source.Dir, "absent.test")
 	_, err := p.runNatively(t.Context(), Attempt{Test: Test{Name: "TestA"}}, []string{"TestA"}, time.Minute)
 	wantMatch(t, "the error", fmt.Sprint(err), `^cannot run TestA with go test: .*absent.test: no such file`)
@@ -82,7 +83,7 @@ func TestClientsAreRecognized(t *testing.T) {
 		"exec.Command(\n\t\"docker\",\n)": true, "exec.CommandContext(ctx, // reset\n\t\"sudo\",\n\t\"psql\")": true,
 		"exec.Command(\"go\")\nsql.Open(\"mysql\", dsn)": false,
 	} {
-		p := &Package{source: source{Dir: t.TempDir(), TestGoFiles: []string{"a_test.go"}}}
+		p := &Package{source: golist.Package{Dir: t.TempDir(), TestGoFiles: []string{"a_test.go"}}}
 		if err := os.WriteFile(filepath.Join(p.source.Dir, "a_test.go"), []byte(code), 0o666); err != nil {
 			t.Fatal(err)
 		}

@@ -3,8 +3,6 @@ package stress
 import (
 	"cmp"
 	"context"
-	"encoding/json"
-	"fmt"
 	"io/fs"
 	"os"
 	"path"
@@ -12,75 +10,48 @@ import (
 	"slices"
 	"strings"
 
-	"distsim/internal/child"
+	"distsim/internal/golist"
 	"distsim/internal/guests/suite"
 )
 
-// A module is what go list says about one.
-type module struct {
-	Path, Version, Dir string
-	Main               bool
-	Replace            *struct{ Path string }
-}
-
-// folder is where its files are below suite.SourceRoot. It is also what -trimpath leaves of its real folder.
-func (m module) folder() string {
-	if m.Version == "" {
-		return m.Path
-	}
-	return m.Path + "@" + m.Version
-}
-
-// isNearby reports whether it is in the workspace, or replaced by a relative path.
-func (m module) isNearby() bool {
+// isNearby reports whether a module is in the workspace, or replaced by a relative path.
+func isNearby(m golist.Module) bool {
 	return m.Main || m.Replace != nil && strings.HasPrefix(m.Replace.Path, ".")
 }
-
-// moduleDir is the real folder of a package's module. Go list gives none for one that is vendored.
-func (s *source) moduleDir() string {
-	return cmp.Or(s.Module.Dir, strings.TrimSuffix(s.Dir, filepath.FromSlash(s.inModule())))
-}
-
-// inModule is the path of a package in its module: "" or "/store".
-func (s *source) inModule() string { return strings.TrimPrefix(s.ImportPath, s.Module.Path) }
 
 // findModules returns the real folders of all modules that the tests are built from; see suite.Process.Modules. A
 // nearby module also has the place that it has beside the tested one, so that a relative path leads there.
 // It also recognizes a lab.
 func (p *Package) findModules(ctx context.Context) (map[string]string, error) {
-	list := []string{"list", "-e", "-deps", "-test", "-buildvcs=false", "-json=ImportPath,Dir,Module,GoFiles,CgoFiles,Imports"}
-	out, err := child.Go(ctx, p.from, nil, slices.Concat(list, p.buildFlags(), []string{"--", p.ImportPath})...)
+	flags := []string{"-e", "-deps", "-test", "-buildvcs=false"}
+	listed, err := golist.In(ctx, p.from).List("ImportPath,Dir,Module,GoFiles,CgoFiles,Imports", slices.Concat(flags, p.buildFlags(), []string{"--", p.ImportPath})...)
 	if err != nil {
 		return nil, err
 	}
-	own, ownDir := cmp.Or(p.source.Module.folder(), p.ImportPath), p.source.moduleDir()
+	own, ownDir := cmp.Or(p.source.Module.Versioned(), p.ImportPath), p.source.ModuleDir()
 	if p.source.Module.Path == "" { // a package of the standard library
 		ownDir = p.source.Dir
 	}
 	folders := map[string]string{own: ownDir}
-	for d := json.NewDecoder(strings.NewReader(out)); d.More(); {
-		var src source
-		if err := d.Decode(&src); err != nil {
-			return nil, fmt.Errorf("go list: %w", err)
-		}
+	for _, src := range listed {
 		if src.Module.Path == "" {
 			continue
 		}
-		src.ImportPath, _, _ = strings.Cut(src.ImportPath, " [") // compiled again for the test
+		src.ImportPath = src.Path()
 		p.tiers.sources = append(p.tiers.sources, src)
 		if strings.HasSuffix(src.ImportPath, "/labrpc") {
 			p.labrpc = src.ImportPath
 		}
-		if src.Module.folder() != own {
-			folders[src.Module.folder()] = src.moduleDir()
+		if src.Module.Versioned() != own {
+			folders[src.Module.Versioned()] = src.ModuleDir()
 		}
-		if !src.Module.isNearby() || !p.source.Module.isNearby() {
+		if !isNearby(src.Module) || !isNearby(p.source.Module) {
 			continue
 		}
-		way, err := filepath.Rel(ownDir, src.moduleDir())
+		way, err := filepath.Rel(ownDir, src.ModuleDir())
 		beside := path.Join(own, filepath.ToSlash(way))
 		if err == nil && beside != "." && fs.ValidPath(beside) && folders[beside] == "" {
-			folders[beside] = src.moduleDir()
+			folders[beside] = src.ModuleDir()
 		}
 	}
 	return folders, nil

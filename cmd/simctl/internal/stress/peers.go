@@ -8,13 +8,15 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"distsim/internal/golist"
 )
 
 // findPeers returns the programs that the tester of a lab starts: each file main/NAME.go of the module whose NAME is a
 // string in the code. starters has the declarations that lead to such a string. It goes by names alone, so it may have too many.
 func (p *Package) findPeers() (peers []string, starters map[string]bool) {
-	own := slices.DeleteFunc(slices.Clone(p.tiers.sources), func(s source) bool { return s.Module.Path != p.source.Module.Path })
-	if !slices.ContainsFunc(own, func(s source) bool { return slices.Contains(s.Imports, "os/exec") }) {
+	own := slices.DeleteFunc(slices.Clone(p.tiers.sources), func(s golist.Package) bool { return s.Module.Path != p.source.Module.Path })
+	if !slices.ContainsFunc(own, func(s golist.Package) bool { return slices.Contains(s.Imports, "os/exec") }) {
 		return nil, nil
 	}
 	users := mentions{}
@@ -26,7 +28,7 @@ func (p *Package) findPeers() (peers []string, starters map[string]bool) {
 	starters = map[string]bool{}
 	for word := range users {
 		name, err := strconv.Unquote(word)
-		file := filepath.Join(p.source.moduleDir(), "main", name+".go")
+		file := filepath.Join(p.source.ModuleDir(), "main", name+".go")
 		if err == nil && !strings.Contains(name, "/") && exists(file) {
 			peers = append(peers, file)
 			users.follow(word, starters)

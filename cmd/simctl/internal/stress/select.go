@@ -2,7 +2,6 @@ package stress
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"path"
@@ -10,7 +9,7 @@ import (
 	"strings"
 	"sync"
 
-	"distsim/internal/child"
+	"distsim/internal/golist"
 )
 
 // A Selection is the tests to run of one package.
@@ -28,16 +27,12 @@ func (s *Selection) Broken() bool { return s.Err != nil && !errors.As(s.Err, new
 
 // Find lists the packages that patterns match for the go command in the folder from: at least one.
 func Find(ctx context.Context, from string, patterns []string, opt Options) (all []*Selection, err error) {
-	list := []string{"list", "-e", "-find", "-json=ImportPath,Dir,GoFiles,TestGoFiles,XTestGoFiles,Module,Match,Error"}
-	out, err := child.Go(ctx, from, nil, slices.Concat(list, opt.buildFlags(), []string{"--"}, patterns)...)
+	flags := []string{"-e", "-find"}
+	listed, err := golist.In(ctx, from).List("ImportPath,Dir,GoFiles,TestGoFiles,XTestGoFiles,Module,Match,Error", slices.Concat(flags, opt.buildFlags(), []string{"--"}, patterns)...)
 	if err != nil {
 		return nil, err
 	}
-	for d := json.NewDecoder(strings.NewReader(out)); d.More(); {
-		var src source
-		if err := d.Decode(&src); err != nil {
-			return nil, fmt.Errorf("go list: %w", err)
-		}
+	for _, src := range listed {
 		s := &Selection{Package: &Package{ImportPath: src.ImportPath, Options: opt, from: from, source: src}}
 		if opt.Timeout == 0 {
 			s.Timeout, s.defaultTimeout = DefaultTimeout, true

@@ -20,7 +20,7 @@ func (p *Package) checkSyntax(ctx context.Context) error {
 		return nil
 	}
 	for _, src := range p.tiers.sources {
-		if !src.Module.isNearby() || src.ImportPath == p.ImportPath+".test" {
+		if !isNearby(src.Module) || src.ImportPath == p.ImportPath+".test" {
 			continue
 		}
 		for _, name := range src.GoFiles {

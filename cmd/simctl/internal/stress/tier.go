@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"distsim/internal/golist"
 	"distsim/internal/guests/testbinary"
 	"distsim/internal/lazyregexp"
 )
@@ -32,10 +33,10 @@ func (t Test) Tier() string {
 // tiers says which tests of a package start in the native tier.
 type tiers struct {
 	filter   Filter
-	sources  []source        // the packages of modules that the tests are built from
-	peers    []string        // see suite.NativeTarget
-	starters map[string]bool // the declarations that lead to one of those
-	all      bool            // the package has no Go guest
+	sources  []golist.Package // the packages of modules that the tests are built from
+	peers    []string         // see suite.NativeTarget
+	starters map[string]bool  // the declarations that lead to one of those
+	all      bool             // the package has no Go guest
 }
 
 func (o *Options) checkTier() error {

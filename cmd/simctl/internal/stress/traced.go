@@ -74,7 +74,7 @@ func (p *Package) executeTraced(process suite.Process, a Attempt, opt run.Option
 func (p *Package) tracedFindings(r *run.Result, timeout time.Duration) []run.Finding {
 	var printed Outcome
 	printed.read(r.Trace.Records())
-	output := strings.ReplaceAll(strings.Join(printed.Output, "\n"), p.source.moduleDir()+"/", p.process.Module+"/")
+	output := strings.ReplaceAll(strings.Join(printed.Output, "\n"), p.source.ModuleDir()+"/", p.process.Module+"/")
 	var f run.Finding
 	f.Property, f.Detail, f.Stack = testbinary.Crash(output)
 	failed := len(r.Findings) > 0
@@ -122,7 +122,7 @@ func (p *Package) tracedCause(o *Outcome, output string, calls bool) string {
 		return "it uses what a native program lacks in the simulator: " + strings.Join(o.unsupported, "; ")
 	case strings.Contains(output, "executable file not found"):
 		return "it runs a program that is not in the system's folders; for one below /usr, add --env PATH"
-	case file != "" && !strings.HasPrefix(file, p.source.moduleDir()+"/"):
+	case file != "" && !strings.HasPrefix(file, p.source.ModuleDir()+"/"):
 		return "a file is missing, " + file + ": of the real files, it sees only its modules, and the system's programs and libraries"
 	case noHost.MatchString(output):
 		return "it needs another host: a test can reach only its own listeners"

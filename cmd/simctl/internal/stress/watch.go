@@ -5,13 +5,12 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"fmt"
 	"path/filepath"
 	"slices"
 	"strings"
 
 	"distsim/cmd/simctl/internal/stress/cluster"
-	"distsim/internal/child"
+	"distsim/internal/golist"
 	"distsim/internal/guests/rewrite"
 	"distsim/internal/guests/suite"
 	"distsim/internal/guests/testbinary"
@@ -86,19 +85,15 @@ func (p *Package) rewrite(ctx context.Context) error {
 
 // watchedPackages are those that the tests use of their own module, and net/rpc.
 func (p *Package) watchedPackages(ctx context.Context) (all []rewrite.Package, err error) {
-	list := []string{"list", "-e", "-deps", "-test", "-buildvcs=false", "-json=ImportPath,Dir,Module,GoFiles"}
-	out, err := child.Go(ctx, p.from, nil, slices.Concat(list, p.buildFlags(), []string{"--", p.ImportPath})...)
+	flags := []string{"-e", "-deps", "-test", "-buildvcs=false"}
+	listed, err := golist.In(ctx, p.from).List("ImportPath,Dir,Module,GoFiles", slices.Concat(flags, p.buildFlags(), []string{"--", p.ImportPath})...)
 	if err != nil {
 		return nil, err
 	}
 	seen := map[string]bool{}
-	for d := json.NewDecoder(strings.NewReader(out)); d.More(); {
-		var src source
-		if err := d.Decode(&src); err != nil {
-			return nil, fmt.Errorf("go list: %w", err)
-		}
-		path, _, _ := strings.Cut(src.ImportPath, " [") // compiled again for the test
-		if path != "net/rpc" && (!src.Module.isNearby() || path == p.ImportPath+".test") {
+	for _, src := range listed {
+		path := src.Path()
+		if path != "net/rpc" && (!isNearby(src.Module) || path == p.ImportPath+".test") {
 			continue
 		}
 		pkg := rewrite.Package{ImportPath: path}

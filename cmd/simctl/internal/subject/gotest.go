@@ -15,6 +15,7 @@ import (
 	"distsim/cmd/simctl/internal/revision"
 	"distsim/internal/child"
 	"distsim/internal/delve"
+	"distsim/internal/golist"
 	"distsim/internal/hunt"
 	"distsim/internal/hunt/remote"
 	"distsim/internal/lazyregexp"
@@ -143,11 +144,11 @@ func (e *Env) startOther(ctx context.Context, dir string, env []string, test str
 	if tests := hunt.TestsIn(dir); !slices.Contains(tests, top) {
 		return nil, fmt.Errorf("that version of the package has no test %s%s%s", top, onlyTests(tests), repairIt)
 	}
-	path, err := child.Go(ctx, dir, env, "list", "-find", "-e", "-f", "{{.ImportPath}}", ".")
+	pkg, err := golist.In(ctx, dir, env...).First("ImportPath", "-find", "-e", ".")
 	if err != nil {
 		return nil, fmt.Errorf("go cannot read that version: %w%s", err, repairIt)
 	}
-	host, err := remote.StartWith(ctx, env, dir, path, test)
+	host, err := remote.StartWith(ctx, env, dir, pkg.ImportPath, test)
 	if other, ok := errors.AsType[*remote.VersionError](err); ok {
 		return nil, fmt.Errorf("in that version, %s%s", other.Problem(), matchIt)
 	}
@@ -155,7 +156,7 @@ func (e *Env) startOther(ctx context.Context, dir string, env []string, test str
 		return nil, fmt.Errorf("in that version, %w%s", err, repairIt)
 	}
 	e.hosts = append(e.hosts, host)
-	return &scenarios.Scenario{Name: TestPrefix + path + "." + test, Budget: e.Budget, Elsewhere: host.Run}, nil
+	return &scenarios.Scenario{Name: TestPrefix + pkg.ImportPath + "." + test, Budget: e.Budget, Elsewhere: host.Run}, nil
 }
 
 func onlyTests(names []string) string {
@@ -193,15 +194,14 @@ type goPackage struct{ path, dir string }
 
 // findPackage asks go about a package, as it is named from a folder.
 func findPackage(ctx context.Context, dir, pkg string) (goPackage, error) {
-	out, err := child.Go(ctx, dir, nil, "list", "-find", "-f", "{{.ImportPath}} {{.Dir}}", pkg)
+	found, err := golist.In(ctx, dir).First("ImportPath,Dir", "-find", pkg)
 	switch failed, ran := errors.AsType[*child.Error](err); {
 	case ran && strings.Contains(failed.Message, ".go:"):
 		return goPackage{}, fmt.Errorf("go cannot read package %s:\n  %s", pkg, failed.Message)
 	case ran:
 		return goPackage{}, fmt.Errorf("go finds no package %s from here; run simctl in its module\n  %s", pkg, failed.Message)
 	}
-	path, folder, _ := strings.Cut(out, " ")
-	return goPackage{path, folder}, err
+	return goPackage{found.ImportPath, found.Dir}, err
 }
 
 func (k *goTest) HuntArgs(set scenarios.Values, _ bool) (command, parameters []string) {

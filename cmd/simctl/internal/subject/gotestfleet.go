@@ -4,17 +4,16 @@ import (
 	"cmp"
 	"context"
 	"crypto/sha256"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 	"sync"
 
 	"distsim/faults"
 	"distsim/internal/child"
+	"distsim/internal/golist"
 	"distsim/internal/hunt/remote"
 	"distsim/internal/run"
 	"distsim/scenarios"
@@ -69,15 +68,6 @@ func (k *goTest) processes(ctx context.Context, n int) (chan *remote.Host, error
 	return all, nil
 }
 
-// listedPackage is a package as go list describes it.
-type listedPackage struct {
-	ImportPath, Dir, DefaultGODEBUG string
-	Standard                        bool
-	Module                          struct{ GoVersion string }
-
-	GoFiles, CgoFiles, CFiles, CXXFiles, HFiles, SFiles, SysoFiles, EmbedFiles []string
-}
-
 // digest identifies the test, the toolchain and all files that are compiled into it. The hash of its executable
 // would not do, because that contains the paths of the files.
 func (k *goTest) digest(ctx context.Context) (string, error) {
@@ -86,16 +76,12 @@ func (k *goTest) digest(ctx context.Context) (string, error) {
 		return "", err
 	}
 	const fields = "ImportPath,Dir,DefaultGODEBUG,Standard,Module,GoFiles,CgoFiles,CFiles,CXXFiles,HFiles,SFiles,SysoFiles,EmbedFiles"
-	list, err := child.Go(ctx, k.from, nil, "list", "-e", "-deps", "-test", "-json="+fields, k.pkg)
+	list, err := golist.In(ctx, k.from).List(fields, "-e", "-deps", "-test", k.pkg)
 	if err != nil {
 		return "", err
 	}
 	lines := []string{toolchain, k.path + "." + k.test}
-	for d := json.NewDecoder(strings.NewReader(list)); d.More(); {
-		var p listedPackage
-		if err := d.Decode(&p); err != nil {
-			return "", fmt.Errorf("go list: %w", err)
-		}
+	for _, p := range list {
 		if p.Standard {
 			continue
 		}

@@ -14,6 +14,7 @@ import (
 	"strings"
 
 	"distsim/internal/child"
+	"distsim/internal/golist"
 	"distsim/internal/guests/stdio"
 	"distsim/internal/guests/stdionode"
 )
@@ -42,10 +43,17 @@ func (s Spec) openGo(path string) (*Program, error) {
 }
 
 // goSources are the files of a package, and of those that it imports from its own module.
-func goSources(dir, pkg, tags string) []string {
-	const files = `{{if and (not .Standard) (or (not .Module) .Module.Main)}}{{range .GoFiles}}{{$.Dir}}/{{.}}{{"\n"}}{{end}}{{end}}`
-	out, _ := goCommand(dir, "list", "-deps", "-tags="+tags, "-f", files, pkg) // it has just been built
-	return strings.Split(out, "\n")
+func goSources(dir, pkg, tags string) (files []string) {
+	all, _ := golist.In(context.Background(), dir).List("Dir,Standard,Module,GoFiles", "-deps", "-tags="+tags, pkg) // it has just been built
+	for _, p := range all {
+		if p.Standard || p.Module.Path != "" && !p.Module.Main {
+			continue
+		}
+		for _, name := range p.GoFiles {
+			files = append(files, filepath.Join(p.Dir, name))
+		}
+	}
+	return files
 }
 
 // openGoFile builds the package of a file, or the file alone if its folder holds several programs.
@@ -83,8 +91,8 @@ func (s Spec) openGoExecutable(f io.ReaderAt) (*Program, error) {
 		}
 	}
 	for _, from := range []string{".", filepath.Dir(s.Path)} {
-		if dir, err := goCommand(from, "list", "-f", "{{.Dir}}", "--", info.Path); err == nil && dir != "" {
-			return s.openGo(relative(dir))
+		if p, err := golist.In(context.Background(), from).First("Dir", "--", info.Path); err == nil && p.Dir != "" {
+			return s.openGo(relative(p.Dir))
 		}
 	}
 	return nil, needsTracer{fmt.Errorf("a Go program is compiled again for the simulator, but the sources of this one (package %s) were not found; "+
