@@ -8,6 +8,7 @@ import (
 
 	"distsim/checker/internal/gallop"
 	"distsim/internal/check/falsified"
+	"distsim/internal/text/english"
 	"distsim/sim/history"
 )
 
@@ -169,9 +170,5 @@ func list(ops []history.Op) string {
 	for i, o := range ops {
 		words[i] = o.String()
 	}
-	if len(words) == 1 {
-		return words[0]
-	}
-	last := len(words) - 1
-	return strings.Join(words[:last], ", ") + " and " + words[last]
+	return english.And(words)
 }

@@ -8,6 +8,7 @@ import (
 
 	"distsim/internal/evidence"
 	"distsim/internal/plan/down"
+	"distsim/internal/text/english"
 	"distsim/sim"
 )
 
@@ -251,7 +252,7 @@ func (g Group) lacking(can int) string {
 		needed = "is needed"
 	}
 	if g.Members == nil {
-		return fmt.Sprintf("only %s can still run, but %d %s", many(can, "server"), g.Well, needed)
+		return fmt.Sprintf("only %s can still run, but %d %s", english.Plural(can, "server"), g.Well, needed)
 	}
 	return fmt.Sprintf("of %s only %d can still run, but %d %s", nodesText(g.Members), can, g.Well, needed)
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"distsim/internal/text/english"
 	"distsim/sim"
 )
 
@@ -34,15 +35,11 @@ func people(ids []sim.NodeID) string {
 	for i, id := range ids {
 		names[i] = id.String()
 	}
-	if len(names) < 2 {
-		return strings.Join(names, "")
-	}
-	last := len(names) - 1
-	return strings.Join(names[:last], ", ") + " and " + names[last]
+	return english.And(names)
 }
 
 // verb agrees with a target.
-func verb(t Target, one, many string) string { return either(len(t.Known()) == 1, one, many) }
+func verb(t Target, one, many string) string { return english.Agree(len(t.Known()), one, many) }
 
 // clocks begins a sentence on the clocks of a target, with the verb for one or for many.
 func clocks(which string, t Target, one, many string) string {

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"distsim/internal/text/english"
 	"distsim/internal/text/spelling"
 )
 
@@ -76,7 +77,7 @@ func (m Model) CheckWorld(servers int) error {
 		return nil
 	}
 	return fmt.Errorf("the world has %s, and a fault among %s needs %d: no run would have one",
-		count(servers, "server"), namesOf(m.Kinds), least)
+		english.Plural(servers, "server"), namesOf(m.Kinds), least)
 }
 
 // Needs says in words which of a Model's fields a kind needs before it is drawn, such
@@ -163,12 +164,4 @@ func mapped[A, B any](list []A, f func(A) B) []B {
 
 func namesOf(kinds []Kind) string {
 	return strings.Join(mapped(kinds, func(k Kind) string { return string(k) }), ", ")
-}
-
-// count is how many there are, in words: 1 server, 2 servers.
-func count(n int, what string) string {
-	if n == 1 {
-		return "1 " + what
-	}
-	return fmt.Sprintf("%d %ss", n, what)
 }

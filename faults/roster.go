@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"distsim/internal/text/english"
 	"distsim/sim"
 	"distsim/sim/history/ops"
 )
@@ -23,14 +24,7 @@ func (r roster) missing(id sim.NodeID) error {
 	if id == 0 || slices.Contains(r.servers, id) || slices.Contains(r.clients, id) || slices.Contains(r.later, id) {
 		return nil
 	}
-	return fmt.Errorf("there is no node %v among %s and %s", id, many(len(r.servers), "server"), many(len(r.clients), "client"))
-}
-
-func many(n int, what string) string {
-	if n == 1 {
-		return "1 " + what
-	}
-	return fmt.Sprintf("%d %ss", n, what)
+	return fmt.Errorf("there is no node %v among %s and %s", id, english.Plural(len(r.servers), "server"), english.Plural(len(r.clients), "client"))
 }
 
 // identity says which node that an identity names does not exist, and where, or nil.

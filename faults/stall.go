@@ -9,6 +9,7 @@ import (
 	"unicode/utf8"
 
 	"distsim/internal/guests"
+	"distsim/internal/text/english"
 	"distsim/sim"
 )
 
@@ -88,11 +89,7 @@ func someLines(lines []string) string {
 	if n := len(lines); n > most {
 		lines = append(lines[:most-1:most-1], fmt.Sprintf("%d more %s", n-most+1, either(allCalls(lines), "calls", "lines")))
 	}
-	last := len(lines) - 1
-	if last == 0 {
-		return lines[0]
-	}
-	return strings.Join(lines[:last], ", ") + " and " + lines[last]
+	return english.And(lines)
 }
 
 func (f Stall) Fields(v Fields) Fault {

@@ -238,6 +238,3 @@ func Find(all []*Scenario, name string) (*Scenario, bool) { return engine.Find(a
 
 // Names lists the names, in order.
 func Names(all []*Scenario) []string { return engine.Names(all) }
-
-// Plural returns a number with its noun, such as "1 seed" or "2 seeds".
-func Plural[N int | uint64](n N, thing string) string { return engine.Plural(n, thing) }

@@ -21,7 +21,7 @@ import (
 	"time"
 
 	"distsim/internal/dev/figures"
-	"distsim/internal/text/phrase"
+	"distsim/internal/text/english"
 	"distsim/internal/zoo"
 	"distsim/scenarios"
 )
@@ -160,5 +160,5 @@ func medianCell(b *zoo.Bug) string {
 	case b.Median == nil:
 		return fmt.Sprintf("not found in %.0f s", cpu.Seconds())
 	}
-	return fmt.Sprintf("%s (%.1f s)", phrase.Thousands(b.Median.Seeds), time.Duration(b.Median.CPUNS).Seconds())
+	return fmt.Sprintf("%s (%.1f s)", english.Thousands(b.Median.Seeds), time.Duration(b.Median.CPUNS).Seconds())
 }

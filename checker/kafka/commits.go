@@ -6,7 +6,7 @@ import (
 	"sort"
 
 	"distsim/checker"
-	"distsim/internal/text/phrase"
+	"distsim/internal/text/english"
 	"distsim/sim/history/ops"
 )
 
@@ -35,7 +35,7 @@ func (s *store) committedOffsets() checker.Result {
 				list, listed, commits, skipped.claim()), named...)
 		}
 	}
-	return holds("none of %s lets a consumer skip an uncommitted message", phrase.Count(len(listings), "listing", "listings"))
+	return holds("none of %s lets a consumer skip an uncommitted message", english.Plural(len(listings), "listing"))
 }
 
 // recordCommits returns, for each key and by invocation, the commits that are higher than all before them.

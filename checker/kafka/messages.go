@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"distsim/checker"
-	"distsim/internal/text/phrase"
+	"distsim/internal/text/english"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 )
@@ -60,7 +60,7 @@ func (s *store) onlySent() checker.Result {
 			}
 		}
 	}
-	return holds("%s returned only messages that were sent", phrase.Count(len(polls), "poll", "polls"))
+	return holds("%s returned only messages that were sent", english.Plural(len(polls), "poll"))
 }
 
 // unpolled returns the acknowledged messages of a log that no poll returned, by offset.
@@ -79,11 +79,11 @@ func (s *store) allPolled() checker.Result {
 		unseen = append(unseen, s.logs[key].unpolled()...)
 	}
 	if len(unseen) == 0 {
-		return holds("every acknowledged message was polled (%s)", phrase.Thousands(len(s.succeeded(ops.Send))))
+		return holds("every acknowledged message was polled (%s)", english.Thousands(len(s.succeeded(ops.Send))))
 	}
 	sentence := unseen[0].claim() + ", but no poll returned that message"
 	if len(unseen) > 1 {
-		sentence += fmt.Sprintf(" (%s messages are unseen)", phrase.Thousands(len(unseen)))
+		sentence += fmt.Sprintf(" (%s messages are unseen)", english.Thousands(len(unseen)))
 	}
 	return violated("unseen message", unseen[0].Key, sentence, unseen[0].by)
 }

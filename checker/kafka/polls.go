@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"distsim/checker"
-	"distsim/internal/text/phrase"
+	"distsim/internal/text/english"
 	"distsim/sim/history/ops"
 )
 
@@ -76,9 +76,9 @@ func (s *store) noLostWrite(batches []*batch) checker.Result {
 		unreached += len(unpolled)
 	}
 	if unreached > 0 {
-		return holds("no acknowledged message that polls reached is lost; they did not reach %s", phrase.Count(unreached, "message", "messages"))
+		return holds("no acknowledged message that polls reached is lost; they did not reach %s", english.Plural(unreached, "message"))
 	}
-	return holds("every acknowledged message was polled (%s)", phrase.Thousands(len(s.succeeded(ops.Send))))
+	return holds("every acknowledged message was polled (%s)", english.Thousands(len(s.succeeded(ops.Send))))
 }
 
 // firstPassed returns the first of the messages, which are sorted, whose offset a batch accounts for, and the

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"distsim/checker"
-	"distsim/internal/text/phrase"
+	"distsim/internal/text/english"
 	"distsim/sim/history"
 )
 
@@ -100,5 +100,5 @@ func counted(n int, one, many string) string {
 	if n == 0 {
 		return ""
 	}
-	return "; " + phrase.Count(n, one, many)
+	return "; " + english.Count(n, one, many)
 }

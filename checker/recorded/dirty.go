@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"distsim/checker"
-	"distsim/internal/text/phrase"
+	"distsim/internal/text/english"
 	"distsim/sim/history"
 )
 
@@ -44,8 +44,8 @@ func judgeRows(h []plainOp) checker.Result {
 	if len(reads) == 0 {
 		return checker.Result{Detail: "no read succeeded, so the history is inconclusive"}
 	}
-	return passed(fmt.Sprintf("no read has the value of a failed write (%s, %s)", phrase.Count(len(reads), "read", "reads"),
-		phrase.Count(len(failed), "failed write", "failed writes")) + counted(mixed, "read has rows that differ", "reads have rows that differ"))
+	return passed(fmt.Sprintf("no read has the value of a failed write (%s, %s)", english.Plural(len(reads), "read"),
+		english.Plural(len(failed), "failed write")) + counted(mixed, "read has rows that differ", "reads have rows that differ"))
 }
 
 // dirtyRead is a set with reads of one element and final reads of all, as in Jepsen's test of Elasticsearch.
@@ -90,7 +90,7 @@ func judgeStrongReads(h []plainOp) checker.Result {
 	late := slices.DeleteFunc(slices.Clone(h), func(o plainOp) bool {
 		return o.f != "write" && o.f != "read" || o.Outcome != history.OK || o.Returned < strong[len(strong)-1].Invoked
 	})
-	return passed(fmt.Sprintf("every element that was read or acknowledged is in the strong reads, which agree (%s)", phrase.Count(len(strong), "strong read", "strong reads")) +
+	return passed(fmt.Sprintf("every element that was read or acknowledged is in the strong reads, which agree (%s)", english.Plural(len(strong), "strong read")) +
 		counted(len(late), "later operation was not checked", "later operations were not checked"))
 }
 

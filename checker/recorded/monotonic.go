@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"distsim/checker"
-	"distsim/internal/text/phrase"
+	"distsim/internal/text/english"
 	"distsim/sim/history"
 )
 
@@ -85,7 +85,7 @@ func judgeMonotonic(h []plainOp) checker.Result {
 		return g.describe(cycle)
 	}
 	return passed(fmt.Sprintf("the values of %s and real time order the %s without a cycle",
-		phrase.Count(len(keys), "key", "keys"), phrase.Count(len(g.ops), "operation", "operations")))
+		english.Plural(len(keys), "key"), english.Plural(len(g.ops), "operation")))
 }
 
 // span is the place of an operation in an order. It follows those whose to is below its from.

@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"distsim/checker"
-	"distsim/internal/text/phrase"
+	"distsim/internal/text/english"
 	"distsim/sim/history"
 )
 
@@ -87,7 +87,7 @@ func (q *queueTally) losses(h []plainOp) checker.Result {
 		return violation("lost element", sentence, *q.drain, lost[0])
 	case left > 0:
 		return checker.Result{Detail: fmt.Sprintf("loss cannot be judged: %s did not come out, and no drain succeeded afterwards; nothing unexpected came out",
-			phrase.Count(left, "acknowledged element", "acknowledged elements"))}
+			english.Plural(left, "acknowledged element"))}
 	case total == 0 && len(q.out) == 0:
 		return checker.Result{Detail: "no enqueue was acknowledged and nothing came out, so the history is inconclusive"}
 	}
@@ -95,5 +95,5 @@ func (q *queueTally) losses(h []plainOp) checker.Result {
 	for v, n := range q.out {
 		duplicates += max(0, n-q.tried[v])
 	}
-	return passed(fmt.Sprintf("every acknowledged element came out (%s), and nothing unexpected", phrase.Thousands(total)) + counted(duplicates, "duplicate", "duplicates"))
+	return passed(fmt.Sprintf("every acknowledged element came out (%s), and nothing unexpected", english.Thousands(total)) + counted(duplicates, "duplicate", "duplicates"))
 }

@@ -11,7 +11,7 @@ import (
 	"distsim/checker"
 	"distsim/internal/advice"
 	"distsim/internal/check/jepsen"
-	"distsim/internal/text/phrase"
+	"distsim/internal/text/english"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 )
@@ -181,7 +181,7 @@ func allHold(tested, idle []string, succeeded int) checker.Result {
 	if len(tested) == 0 {
 		return checker.Result{Property: strings.Join(idle, ", "), Detail: "no operations of the file could have violated this property, so the history is inconclusive"}
 	}
-	r := passed("no violation in " + phrase.Count(succeeded, "successful operation", "successful operations"))
+	r := passed("no violation in " + english.Plural(succeeded, "successful operation"))
 	r.Property, r.Checked = strings.Join(tested, ", "), succeeded
 	if len(idle) > 0 {
 		r.Detail += "; not tested: " + strings.Join(idle, ", ")

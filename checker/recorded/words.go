@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"distsim/checker"
-	"distsim/internal/text/phrase"
+	"distsim/internal/text/english"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 )
@@ -76,7 +76,7 @@ func (h *History) condense(results []checker.Result, main string) []checker.Resu
 		r.Key, r.Checked = "", r.Checked+other.Checked
 	}
 	if len(keys) > 1 {
-		r.Detail += fmt.Sprintf("; %s too", phrase.Count(len(keys)-1, "other key passes", "other keys pass"))
+		r.Detail += fmt.Sprintf("; %s too", english.Count(len(keys)-1, "other key passes", "other keys pass"))
 	}
 	if len(keys) < len(results) {
 		r.Property = h.Model.Name

@@ -7,7 +7,7 @@ import (
 	"sort"
 
 	"distsim/checker"
-	"distsim/internal/text/phrase"
+	"distsim/internal/text/english"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 )
@@ -62,7 +62,7 @@ func (obj *object) inBounds() checker.Result {
 			return outOfBounds(r, acked[:must], ackedSums[must], least, most)
 		}
 	}
-	return holds("%s of %s lay between what must and what may have been added", phrase.Count(len(obj.reads), "read", "reads"), obj.name("the counter"))
+	return holds("%s of %s lay between what must and what may have been added", english.Plural(len(obj.reads), "read"), obj.name("the counter"))
 }
 
 // sums adds up positive and negative amounts apart.

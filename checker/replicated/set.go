@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"distsim/checker"
-	"distsim/internal/text/phrase"
+	"distsim/internal/text/english"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 )
@@ -110,7 +110,7 @@ func (s *set) finalRead() checker.Result {
 		return undecided("the final read, %s, lacks %q but began before %s was acknowledged; end the workload with a read",
 			call(final), late.name, call(late.acked))
 	}
-	return holds("the final read, %s, has every acknowledged item (%s)", call(final), phrase.Thousands(acked))
+	return holds("the final read, %s, has every acknowledged item (%s)", call(final), english.Thousands(acked))
 }
 
 // lostItems reports the first of n items that the final read lacks. The witness shows that it existed before.
@@ -121,7 +121,7 @@ func lostItems(final *history.Op, it *item, witness *history.Op, n int) checker.
 	}
 	sentence := fmt.Sprintf("the final read, %s, lacks %q, although %s %s before that read began", call(final), it.name, call(witness), how)
 	if n > 1 {
-		sentence += fmt.Sprintf(" (%s items are lost)", phrase.Thousands(n))
+		sentence += fmt.Sprintf(" (%s items are lost)", english.Thousands(n))
 	}
 	return violated("lost write", sentence, final, witness)
 }
@@ -145,5 +145,5 @@ func (s *set) onlyInserted() checker.Result {
 			lastIn[it] = r
 		}
 	}
-	return holds("%s of %s returned only items that were inserted", phrase.Count(len(s.reads), "read", "reads"), s.name("the set"))
+	return holds("%s of %s returned only items that were inserted", english.Plural(len(s.reads), "read"), s.name("the set"))
 }

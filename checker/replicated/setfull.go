@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"distsim/checker"
-	"distsim/internal/text/phrase"
+	"distsim/internal/text/english"
 	"distsim/sim/history"
 )
 
@@ -44,7 +44,7 @@ func (s *set) everyRead() checker.Result {
 		return undecided("the final read, %s, has no inserted item, and none was known when it began; end the workload with a read", call(final))
 	}
 	return holds("no item of %s is lost: %s stable, of which %s stale (missing from an earlier read); %s unconfirmed",
-		s.name("the set"), phrase.Thousands(stable), phrase.Thousands(stale), phrase.Thousands(len(s.items)-stable))
+		s.name("the set"), english.Thousands(stable), english.Thousands(stale), english.Thousands(len(s.items)-stable))
 }
 
 // known returns the operation that first showed that the item exists, or nil.

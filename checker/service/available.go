@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"distsim/checker"
-	"distsim/internal/text/phrase"
+	"distsim/internal/text/english"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 )
@@ -68,7 +68,7 @@ func (l *lock) add(o *history.Op) {
 
 func (l *lock) stuck() *finding {
 	text := fmt.Sprintf("%s is not available after the faults have healed; the audit could not take it in %s, of which the last is %v",
-		lockName(l.name), phrase.Count(l.audits, "attempt", "attempts"), l.audit)
+		lockName(l.name), english.Plural(l.audits, "attempt"), l.audit)
 	if l.granted != nil {
 		text += fmt.Sprintf("; the last known grant is %v", l.granted)
 	}

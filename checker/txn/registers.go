@@ -3,7 +3,7 @@ package txn
 import (
 	"fmt"
 
-	"distsim/internal/text/phrase"
+	"distsim/internal/text/english"
 	"distsim/sim/history/ops"
 )
 
@@ -72,5 +72,5 @@ func (a *analysis) ignoredReads() string {
 	}
 	first := a.ignored[0]
 	return fmt.Sprintf("; ignored %s of a value that no transaction wrote (%v read %s)",
-		phrase.Count(len(a.ignored), "read", "reads"), a.id(first.txn), shortRead(*first.read))
+		english.Plural(len(a.ignored), "read"), a.id(first.txn), shortRead(*first.read))
 }

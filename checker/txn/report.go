@@ -7,7 +7,7 @@ import (
 
 	"distsim/checker"
 	"distsim/internal/check/misuse"
-	"distsim/internal/text/phrase"
+	"distsim/internal/text/english"
 	"distsim/sim/history"
 )
 
@@ -125,7 +125,7 @@ func (r *Report) against(l Level) *Anomaly {
 
 // Result is the verdict on one level.
 func (r *Report) Result(l Level) checker.Result {
-	p, committed := r.passes[l], phrase.Thousands(r.committed)+" committed transactions"
+	p, committed := r.passes[l], english.Thousands(r.committed)+" committed transactions"
 	if r.committed == 1 {
 		committed = "1 committed transaction"
 	}

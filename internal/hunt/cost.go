@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"distsim/internal/plan/matrix"
-	"distsim/internal/text/phrase"
+	"distsim/internal/text/english"
 )
 
 // runsPerSeed is how many runs without faults a seed costs at most, as a rule, with its restarts and its audit.
@@ -126,9 +126,9 @@ func (l Scope) seedsIn(limit, run, further time.Duration) string {
 	case most == 1:
 		return "1 seed"
 	case least == most:
-		return phrase.Thousands(most) + " seeds"
+		return english.Thousands(most) + " seeds"
 	}
-	return phrase.Thousands(least) + " to " + phrase.Thousands(most) + " seeds"
+	return english.Thousands(least) + " to " + english.Thousands(most) + " seeds"
 }
 
 // Roughly keeps the digits of a real time that mean something.

@@ -11,7 +11,7 @@ import (
 	"distsim/internal/doubt"
 	"distsim/internal/report/cause"
 	"distsim/internal/run"
-	"distsim/internal/text/phrase"
+	"distsim/internal/text/english"
 )
 
 // Many doubts depend on which seeds have run. So that no verdict is left to chance, the runs of a hunt only raise such a
@@ -69,7 +69,7 @@ func (s *Sweep) raised(bar run.Bar) doubt.List {
 	}
 	if s.Checker && c.Runs > 0 && c.Operations == 0 && !s.Expected && !s.Replay {
 		d := doubt.New(doubt.NoOperations, advice.RecordOperations.For(c.Audience), "no operation was recorded")
-		all.Add(d.With(" in %s, so the checker had nothing to check", phrase.Count(c.Runs, "run", "runs")))
+		all.Add(d.With(" in %s, so the checker had nothing to check", english.Plural(c.Runs, "run")))
 	}
 	for _, d := range c.Missing() {
 		all.Add(d.Doubt())

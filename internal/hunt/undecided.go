@@ -7,7 +7,7 @@ import (
 	"distsim/checker"
 	"distsim/internal/report/cause"
 	"distsim/internal/run"
-	"distsim/internal/text/phrase"
+	"distsim/internal/text/english"
 )
 
 const (
@@ -42,7 +42,7 @@ func (u Undecideds) AreTooMany(ran uint64) bool {
 // Describe is the line of a summary on those that are out of budget.
 func (u Undecideds) Describe(ran uint64) string {
 	return fmt.Sprintf("%s of %s exceeded a checker's budget (seed %s) and may hide a bug; more than 1 in %d make a test inconclusive",
-		phrase.Thousands(u.OutOfBudget), phrase.Count(int(ran), "run", "runs"), cause.FirstSeeds(u.Seeds, u.OutOfBudget), toleratedOneIn)
+		english.Thousands(u.OutOfBudget), english.Plural(int(ran), "run"), cause.FirstSeeds(u.Seeds, u.OutOfBudget), toleratedOneIn)
 }
 
 // OutOfBudget is the value of Result.OutOfBudget for a run.

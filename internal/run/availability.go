@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"distsim/internal/plan/recovery"
-	"distsim/internal/text/phrase"
+	"distsim/internal/text/english"
 	"distsim/sim"
 	"distsim/sim/history"
 )
@@ -43,5 +43,5 @@ func (c *Coverage) outages() []string {
 	if _, vacuous := c.Vacuous(); vacuous || c.NeverServedAgain == 0 || c.Runs == 1 {
 		return nil
 	}
-	return []string{fmt.Sprintf("%s of %s never served again after a fault", phrase.Thousands(c.NeverServedAgain), counted(c.Runs, "run", "runs"))}
+	return []string{fmt.Sprintf("%s of %s never served again after a fault", english.Thousands(c.NeverServedAgain), english.Amount(c.Runs, "run"))}
 }

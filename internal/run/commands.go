@@ -10,6 +10,7 @@ import (
 	"distsim/internal/guests/container"
 	"distsim/internal/guests/guesttrace"
 	"distsim/internal/kernel/startup"
+	"distsim/internal/text/english"
 	"distsim/sim"
 )
 
@@ -120,5 +121,5 @@ func (c *Coverage) neverAsserted() (_ doubt.Doubt, found bool) {
 	}
 	d := doubt.New(doubt.NoOperations, "make sure that an assertion is reached, or turn the SDK off with an empty ANTITHESIS_SDK_LOCAL_OUTPUT",
 		"a service uses the Antithesis SDK, but no assertion was evaluated")
-	return d.With(" in %s", plural(c.Runs, "run")), reached(container.UsesSDK) && !reached(container.Asserted)
+	return d.With(" in %s", english.Plural(c.Runs, "run")), reached(container.UsesSDK) && !reached(container.Asserted)
 }

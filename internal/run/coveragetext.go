@@ -9,7 +9,7 @@ import (
 	"distsim/faults"
 	"distsim/internal/plan/faultkind"
 	"distsim/internal/plan/noeffect"
-	"distsim/internal/text/phrase"
+	"distsim/internal/text/english"
 )
 
 // class is the faults of some kinds under one name.
@@ -57,12 +57,12 @@ func (c *Coverage) Lines() []string {
 		add("", fmt.Sprintf("seed %d was stopped early, after the checks of its faults so far", seed))
 	}
 	if c.Episodes > 0 && c.Matrix == nil {
-		add("episodes", phrase.Thousands(c.Episodes)+", each with its own load, faults and checks of recovery")
+		add("episodes", english.Thousands(c.Episodes)+", each with its own load, faults and checks of recovery")
 	}
 	add("errors", c.errorLines()...)
 	add("start", c.Started.lines(c.Runs)...)
 	if boots := c.Runs - c.SharedBoots + len(c.BootSeeds); boots < c.Runs {
-		add("boots", fmt.Sprintf("the %d runs had %s, since booting is expensive here", c.Runs, plural(boots, "distinct first boot")))
+		add("boots", fmt.Sprintf("the %d runs had %s, since booting is expensive here", c.Runs, english.Plural(boots, "distinct first boot")))
 	}
 	add("settling", c.Settled.lines(c.Audience)...)
 	add("settling", c.Watched.restartLines()...)
@@ -113,7 +113,7 @@ func (c *Coverage) unsupported() (calls []string) {
 
 // operations counts them. It leaves out outcomes that are not known.
 func (c *Coverage) operations() string {
-	text := phrase.Thousands(c.Operations)
+	text := english.Thousands(c.Operations)
 	if c.Outcomes != nil {
 		text += " (" + c.Outcomes.Summary() + ")"
 	}
@@ -150,7 +150,7 @@ func (o Outcomes) Summary() string {
 		case n > 1 && n == o.OK+o.Failed+o.Unknown:
 			return "all " + names[i]
 		case n > 0:
-			parts = append(parts, phrase.Thousands(n)+" "+names[i])
+			parts = append(parts, english.Thousands(n)+" "+names[i])
 		}
 	}
 	return strings.Join(parts, ", ")
@@ -162,7 +162,7 @@ func (c *Coverage) wasted() []string {
 	all := sum(c.Faults, anyKind)
 	for _, t := range slices.SortedStableFunc(slices.Values(c.Faults), func(a, b faults.Tally) int { return b.NoEffect - a.NoEffect }) {
 		if t.NoEffect > 0 {
-			kinds = append(kinds, phrase.Thousands(t.NoEffect)+" "+string(t.Kind))
+			kinds = append(kinds, english.Thousands(t.NoEffect)+" "+string(t.Kind))
 		}
 	}
 	if len(kinds) > kindsListed {
@@ -173,10 +173,10 @@ func (c *Coverage) wasted() []string {
 		more = " more"
 	}
 	if all.NoEffect > 0 {
-		lines = append(lines, fmt.Sprintf("%s%s had no effect (%s)", phrase.Thousands(all.NoEffect), more, strings.Join(kinds, ", ")))
+		lines = append(lines, fmt.Sprintf("%s%s had no effect (%s)", english.Thousands(all.NoEffect), more, strings.Join(kinds, ", ")))
 	}
 	if skipped := all.Planned - all.Struck - all.NoEffect; skipped > 0 {
-		lines = append(lines, phrase.Thousands(skipped)+more+" skipped: no target, or the run had ended")
+		lines = append(lines, english.Thousands(skipped)+more+" skipped: no target, or the run had ended")
 	}
 	return lines
 }
@@ -191,23 +191,16 @@ func (c *Coverage) FaultSummary() string {
 	others := sum(c.Faults, anyKind).Struck
 	for _, class := range classes() {
 		if n := sum(c.Faults, class.has).Struck; n > 0 {
-			parts, others = append(parts, counted(n, class.one, class.many)), others-n
+			parts, others = append(parts, english.Thousands(n)+" "+english.Agree(n, class.one, class.many)), others-n
 		}
 	}
 	switch {
 	case others > 0 && len(parts) == 0:
-		return counted(others, "fault", "faults")
+		return english.Amount(others, "fault")
 	case others > 0:
-		parts = append(parts, counted(others, "other fault", "other faults"))
+		parts = append(parts, english.Amount(others, "other fault"))
 	}
 	return strings.Join(parts, ", ")
-}
-
-func counted(n int, one, many string) string {
-	if n == 1 {
-		return "1 " + one
-	}
-	return phrase.Thousands(n) + " " + many
 }
 
 func anyKind(faults.Kind) bool { return true }
@@ -243,11 +236,4 @@ func (c *Coverage) unreached() []string {
 		}
 	}
 	return out
-}
-
-func plural(n int, what string) string {
-	if n == 1 {
-		return "1 " + what
-	}
-	return fmt.Sprintf("%d %ss", n, what)
 }

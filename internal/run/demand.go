@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"distsim/faults"
+	"distsim/internal/text/english"
 	"distsim/internal/text/spelling"
 )
 
@@ -124,7 +125,7 @@ func (c *Coverage) unmet(which func(*Demanded) bool) []Demanded {
 // String says that no run has met the demand.
 func (d Demanded) String() string {
 	if d.Runs < d.Enough {
-		return fmt.Sprintf("required coverage not reached yet: %s (%s; it is judged after %d)", d.What, plural(d.Runs, "run"), d.Enough)
+		return fmt.Sprintf("required coverage not reached yet: %s (%s; it is judged after %d)", d.What, english.Plural(d.Runs, "run"), d.Enough)
 	}
-	return fmt.Sprintf("required coverage not reached: %s (%s)", d.What, plural(d.Runs, "run"))
+	return fmt.Sprintf("required coverage not reached: %s (%s)", d.What, english.Plural(d.Runs, "run"))
 }

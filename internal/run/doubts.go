@@ -5,7 +5,7 @@ import (
 
 	"distsim/internal/advice"
 	"distsim/internal/doubt"
-	"distsim/internal/text/phrase"
+	"distsim/internal/text/english"
 )
 
 // This file derives doubts from the coverage of runs. Package hunt judges them.
@@ -17,7 +17,7 @@ func (c *Coverage) Raised() doubt.List {
 		all.Add(doubt.Doubt{Name: doubt.Note, Text: x.Text})
 	}
 	if n := sum(c.Faults, anyKind).NoView; n > 0 {
-		all.Add(doubt.New(doubt.Note, `add a View with a field "role"`, "no server has a View method, so %s aimed at a leader, candidate or follower had no target", plural(n, "fault")))
+		all.Add(doubt.New(doubt.Note, `add a View with a field "role"`, "no server has a View method, so %s aimed at a leader, candidate or follower had no target", english.Plural(n, "fault")))
 	}
 	if calls := c.unsupported(); len(calls) > 0 {
 		all.Add(doubt.New(doubt.Note, "", "guests made system calls that are not simulated, and failed: %s", strings.Join(calls, ", ")))
@@ -43,7 +43,7 @@ func (c *Coverage) Remarks() doubt.List {
 	case c.Episodes > 0: // their outages are meant to fail most operations
 	case c.NeedsSuccess && len(top) > 0 && 2*top[0].Times > c.Operations:
 		d = doubt.New(doubt.FailingOperations, "remove the cause of that error, or let the clients pause after it", "most operations of the workload end in one error")
-		all.Add(d.With(" (%s of %s did not succeed)%s", phrase.Thousands(total(c.Errors)), phrase.Thousands(c.Operations), c.mainError(c.Errors)))
+		all.Add(d.With(" (%s of %s did not succeed)%s", english.Thousands(total(c.Errors)), english.Thousands(c.Operations), c.mainError(c.Errors)))
 	}
 	return all
 }
@@ -70,12 +70,12 @@ func (c *Coverage) AllDoubts(bar Bar) doubt.List {
 	}
 	if n := c.NeverServedAgain; n > 0 && bar.outages*n >= c.Runs {
 		d := doubt.New(doubt.NeverServedAgain, advice.CheckLiveness.For(c.Audience), "the service often never served again after a fault, so those runs tested little")
-		all.Add(d.With(" (%s of %s)", phrase.Thousands(n), counted(c.Runs, "run", "runs")))
+		all.Add(d.With(" (%s of %s)", english.Thousands(n), english.Amount(c.Runs, "run")))
 	}
 	if n := c.Starved; c.NeedsSuccess && n > 0 && bar.starved*n >= c.Runs {
 		d := doubt.New(doubt.FailingOperations, "let the clients reconnect sooner, or "+advice.FewerFaults.For(c.Audience),
 			"often no operation succeeded until the faults had ended, so those runs tested little")
-		all.Add(d.With(" (%s of %s)", phrase.Thousands(n), counted(c.Runs, "run", "runs")))
+		all.Add(d.With(" (%s of %s)", english.Thousands(n), english.Amount(c.Runs, "run")))
 	}
 	return all
 }
@@ -83,5 +83,5 @@ func (c *Coverage) AllDoubts(bar Bar) doubt.List {
 // Doubt says that no run has met the demand.
 func (d Demanded) Doubt() doubt.Doubt {
 	x := doubt.New(doubt.MissingCoverage, "widen the workload or the faults, or run more seeds", "required coverage not reached: %s", d.What)
-	return x.With(" (%s)", plural(d.Runs, "run"))
+	return x.With(" (%s)", english.Plural(d.Runs, "run"))
 }

@@ -11,6 +11,7 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/guests"
+	"distsim/internal/text/english"
 	"distsim/internal/text/escape"
 )
 
@@ -152,11 +153,4 @@ func programsFirst(a, b string) int {
 	return min(len(programName(b)), 1) - min(len(programName(a)), 1)
 }
 
-func someFiles(names []string) string {
-	const most = 5
-	text := escape.Line(strings.Join(names[:min(len(names), most)], ", "))
-	if len(names) > most {
-		text += fmt.Sprintf(" and %d more", len(names)-most)
-	}
-	return text
-}
+func someFiles(names []string) string { return escape.Line(english.Some(names, 5)) }

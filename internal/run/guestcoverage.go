@@ -11,7 +11,7 @@ import (
 	"distsim/internal/doubt"
 	"distsim/internal/guests"
 	"distsim/internal/lazyregexp"
-	"distsim/internal/text/phrase"
+	"distsim/internal/text/english"
 	"distsim/sim"
 	"distsim/sim/history"
 )
@@ -190,7 +190,7 @@ func (c *Coverage) neverServed() (_ doubt.Doubt, found bool) {
 	for _, u := range c.Unserved {
 		if n := total(u.Errors); u.Runs == c.Runs && n > 0 {
 			d := doubt.New(doubt.NoSuccess, "make sure that "+u.Client+" can reach its service", "no operation of %s succeeded", u.Client)
-			return d.With(" (%s in %s)%s", counted(n, "operation", "operations"), plural(c.Runs, "run"), c.mainError(u.Errors)), true
+			return d.With(" (%s in %s)%s", english.Amount(n, "operation"), english.Plural(c.Runs, "run"), c.mainError(u.Errors)), true
 		}
 	}
 	return doubt.Doubt{}, false
@@ -221,7 +221,7 @@ const errorsListed = 3
 // errorLines lists the most frequent errors.
 func (c *Coverage) errorLines() (lines []string) {
 	for _, e := range commonest(c.Errors, errorsListed) {
-		lines = append(lines, phrase.Thousands(e.Times)+" × "+strings.Join(strings.Fields(e.Text), " "))
+		lines = append(lines, english.Thousands(e.Times)+" × "+strings.Join(strings.Fields(e.Text), " "))
 	}
 	return lines
 }

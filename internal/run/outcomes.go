@@ -5,6 +5,7 @@ import (
 
 	"distsim/internal/advice"
 	"distsim/internal/doubt"
+	"distsim/internal/text/english"
 )
 
 // Outcomes counts operations by how they ended.
@@ -56,5 +57,5 @@ func (c *Coverage) Vacuous() (_ doubt.Doubt, found bool) {
 		d.Remedy = ""
 	}
 	return d.With(" in %s (%d failed, %d unknown)%s%s",
-		plural(c.Runs, "run"), c.Outcomes.Failed, c.Outcomes.Unknown, advice.CheckerIdle.After(", ", c.Audience), c.mainError(c.Errors)), true
+		english.Plural(c.Runs, "run"), c.Outcomes.Failed, c.Outcomes.Unknown, advice.CheckerIdle.After(", ", c.Audience), c.mainError(c.Errors)), true
 }

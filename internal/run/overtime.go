@@ -12,6 +12,7 @@ import (
 	"distsim/internal/check/lookahead"
 	"distsim/internal/guests"
 	"distsim/internal/semantics"
+	"distsim/internal/text/english"
 	"distsim/internal/text/phrase"
 	"distsim/sim"
 	"distsim/sim/history"
@@ -99,7 +100,7 @@ func (l *Late) lines(runs int, who advice.Audience) []string {
 	after := time.Duration(l.AfterNS).Round(time.Second)
 	text := fmt.Sprintf("%s only at %s, %v after the faults had healed", l.What, phrase.Seconds(sim.Time(l.AtNS)), after)
 	if runs > 1 {
-		text = fmt.Sprintf("%s had to go on; in seed %d, %s", counted(l.Runs, "run", "runs"), l.Seed, text)
+		text = fmt.Sprintf("%s had to go on; in seed %d, %s", english.Amount(l.Runs, "run"), l.Seed, text)
 	}
 	return []string{text + advice.SetRecovery.After("; ", who)}
 }

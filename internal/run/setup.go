@@ -9,6 +9,7 @@ import (
 	"distsim/checker"
 	"distsim/internal/evidence"
 	"distsim/internal/guests/guesttrace"
+	"distsim/internal/text/english"
 	"distsim/sim"
 	"distsim/sim/history"
 )
@@ -110,8 +111,8 @@ func (t *attempt) reportSetup(attempts int, failure, earlier failedAttempt) {
 	w, id := t.world, t.result.SetupClient
 	v := sim.Violation{Property: SetupProperty, Stalled: true, Headline: "the setup never succeeds", Nodes: []sim.NodeID{id}, Stack: t.start.stacks}
 	v.Detail = fmt.Sprintf("the setup has not succeeded in %s and %v, without any fault: %s",
-		plural(attempts, "attempt"), time.Duration(w.Now()).Round(time.Millisecond), failure.text)
-	v.Evidence = evidence.Symptomf("the setup has not succeeded in %s and …, without any fault: %s", plural(attempts, "attempt"), failure.text)
+		english.Plural(attempts, "attempt"), time.Duration(w.Now()).Round(time.Millisecond), failure.text)
+	v.Evidence = evidence.Symptomf("the setup has not succeeded in %s and …, without any fault: %s", english.Plural(attempts, "attempt"), failure.text)
 	v.Evidence.Exits = slices.Concat(failure.exits, earlier.exits)
 	if earlier.text != "" { // it may be the cause, if the setup cannot be repeated
 		v.Detail += "; an earlier attempt failed differently: " + earlier.text

@@ -15,6 +15,7 @@ import (
 	"distsim/internal/guests"
 	"distsim/internal/kernel/startup"
 	"distsim/internal/plan/recovery"
+	"distsim/internal/text/english"
 	"distsim/internal/text/phrase"
 	"distsim/sim"
 )
@@ -50,7 +51,7 @@ func (c *Coverage) tolerate(all ...Tolerated) {
 func (x Tolerated) lines(runs int) []string {
 	text := x.Text
 	if runs > 1 {
-		text = fmt.Sprintf("in %s, first in seed %d: %s", plural(x.Runs, "run"), x.Seed, text)
+		text = fmt.Sprintf("in %s, first in seed %d: %s", english.Plural(x.Runs, "run"), x.Seed, text)
 	}
 	if x.Replay == "" {
 		return []string{text}

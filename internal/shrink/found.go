@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"distsim/faults"
+	"distsim/internal/text/english"
 )
 
 // Found is a small failure.
@@ -44,14 +45,7 @@ type Size struct {
 
 // String is the size in a line: 1 fault, 3 operations, 176 records.
 func (s Size) String() string {
-	return fmt.Sprintf("%s, %s, %s", count(s.Faults, "fault"), count(s.Operations, "operation"), count(int(s.Records), "record"))
-}
-
-func count(n int, what string) string {
-	if n != 1 {
-		what += "s"
-	}
-	return fmt.Sprintf("%d %s", n, what)
+	return fmt.Sprintf("%s, %s, %s", english.Plural(s.Faults, "fault"), english.Plural(s.Operations, "operation"), english.Plural(int(s.Records), "record"))
 }
 
 // Size is that of the failure.

@@ -14,11 +14,10 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/internal/plan/planfile"
-
 	"distsim/internal/child"
+	"distsim/internal/plan/planfile"
 	"distsim/internal/shrink"
-	"distsim/scenarios"
+	"distsim/internal/text/english"
 )
 
 // Hunt is what became of one search for a bug, from one base seed.
@@ -98,7 +97,7 @@ func (h *Hunt) violates(property string) bool {
 func (h *Hunt) judge(p *Patch, blackBox bool) {
 	switch f := h.Failure; {
 	case f == nil && h.Problem == "":
-		h.Problem = "no violation in " + scenarios.Plural(h.Seeds, "seed")
+		h.Problem = "no violation in " + english.Plural(h.Seeds, "seed")
 	case f == nil || h.Problem != "":
 	case !blackBox && !slices.ContainsFunc(p.Breaks, h.violates):
 		h.Problem = fmt.Sprintf("seed %d violates %s, which the patch does not list under Breaks: %s", f.Seed, f.Property, f.Detail)

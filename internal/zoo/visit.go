@@ -10,7 +10,7 @@ import (
 	"distsim/internal/child"
 	"distsim/internal/describe/story"
 	"distsim/internal/files"
-	"distsim/scenarios"
+	"distsim/internal/text/english"
 )
 
 // Visit is which bugs to hunt, and how.
@@ -214,7 +214,7 @@ func (t *tour) hunt(ctx context.Context, s *search, b *Bug) error {
 		return err
 	}
 	if ctx.Err() != nil && h.Failure == nil {
-		h.Problem = "interrupted after " + scenarios.Plural(h.Seeds, "seed")
+		h.Problem = "interrupted after " + english.Plural(h.Seeds, "seed")
 	}
 	err = t.keep(s.patch, &h)
 	b.Hunts = append(b.Hunts, h)

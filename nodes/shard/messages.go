@@ -3,7 +3,7 @@ package shard
 import (
 	"fmt"
 
-	"distsim/nodes/internal/plural"
+	"distsim/internal/text/english"
 	"distsim/nodes/kv"
 	"distsim/nodes/raft"
 	"distsim/sim"
@@ -113,7 +113,7 @@ func (m *Change) Summary() string {
 
 // Summary describes the piece in a transcript.
 func (m *Copy) Summary() string {
-	what := fmt.Sprintf("piece %d of %v for g%d: %s", m.N+1, m.Shard, m.Shard.To, plural.Of(len(m.Pairs), "key"))
+	what := fmt.Sprintf("piece %d of %v for g%d: %s", m.N+1, m.Shard, m.Shard.To, english.Plural(len(m.Pairs), "key"))
 	if m.Last {
 		what += ", the last ones, and all requests"
 	}

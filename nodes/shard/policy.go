@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"distsim/nodes/internal/plural"
+	"distsim/internal/text/english"
 )
 
 // Policy is what the directory changes by itself, by what the leaders of the groups report.
@@ -37,7 +37,7 @@ type Size struct {
 func (m *Report) Summary() string {
 	text := fmt.Sprintf("g%d has", m.Group)
 	for _, s := range m.Shards {
-		text += fmt.Sprintf(" shard %d: %s, %s;", s.Shard, plural.Of(int(s.Keys), "key"), plural.Of(int(s.Load), "operation"))
+		text += fmt.Sprintf(" shard %d: %s, %s;", s.Shard, english.Plural(int(s.Keys), "key"), english.Plural(int(s.Load), "operation"))
 	}
 	return text[:max(0, len(text)-1)]
 }

@@ -3,7 +3,7 @@ package twopc
 import (
 	"fmt"
 
-	"distsim/nodes/internal/plural"
+	"distsim/internal/text/english"
 	"distsim/nodes/twopc/bank"
 	"distsim/sim"
 	"distsim/sim/history/ops"
@@ -171,4 +171,4 @@ func (m *Wound) Summary() string { return fmt.Sprintf("abort %v, an older one wa
 func (m *Fenced) Summary() string { return fmt.Sprintf("replaced, epoch %d is in force", m.Epoch) }
 
 // Summary describes the batch in a transcript.
-func (m *Batch) Summary() string { return plural.Of(len(m.Messages), "message") }
+func (m *Batch) Summary() string { return english.Plural(len(m.Messages), "message") }

@@ -19,6 +19,7 @@ import (
 	"distsim/internal/plan/faultkind"
 	"distsim/internal/run"
 	"distsim/internal/shrink/reduce"
+	"distsim/internal/text/english"
 	"distsim/internal/text/phrase"
 	"distsim/sim"
 	"distsim/sim/history"
@@ -200,13 +201,10 @@ func (m *message) line(indent int, format string, args ...any) {
 
 // count is how many there are, in words: no faults, 1 fault, 2 faults.
 func count(n int, what string) string {
-	switch n {
-	case 0:
+	if n == 0 {
 		return "no " + what + "s"
-	case 1:
-		return "1 " + what
 	}
-	return fmt.Sprintf("%d %ss", n, what)
+	return english.Plural(n, what)
 }
 
 // evidence shows what the finding rests on.

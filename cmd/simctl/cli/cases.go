@@ -7,7 +7,7 @@ import (
 
 	"distsim/cmd/simctl/internal/subject"
 	"distsim/internal/files"
-	"distsim/internal/text/phrase"
+	"distsim/internal/text/english"
 	"distsim/scenarios"
 )
 
@@ -77,11 +77,11 @@ func casesVerdict(r *scenarios.CasesReport) verdict {
 		f := &r.Families[i]
 		all, failing = all+uint64(f.Cases), failing+uint64(f.Violated+f.Stalled)
 	}
-	cases := amount(all, "case") + " of " + amount(len(r.Families), "configuration")
+	cases := english.Amount(all, "case") + " of " + english.Amount(len(r.Families), "configuration")
 	if failing == 0 {
 		return verdict{exit: r.Exit(), missing: true, reason: "no violations in " + cases}
 	}
-	return verdict{exit: r.Exit(), expected: true, reason: "violations in " + phrase.Thousands(failing) + " of " + cases}
+	return verdict{exit: r.Exit(), expected: true, reason: "violations in " + english.Thousands(failing) + " of " + cases}
 }
 
 func familyCells(f *scenarios.FamilyCases) []any {
@@ -116,7 +116,7 @@ func (a *app) showBroken(r *scenarios.CasesReport) {
 	for i := range r.Families {
 		f := &r.Families[i]
 		for _, p := range f.Properties {
-			a.out.printf("\n%s: %s is violated in %s\n  %s\n  smallest case: %s\n", f.Name(), p.Property, amount(p.Cases, "case"), p.Detail, p.First)
+			a.out.printf("\n%s: %s is violated in %s\n  %s\n  smallest case: %s\n", f.Name(), p.Property, english.Amount(p.Cases, "case"), p.Detail, p.First)
 		}
 	}
 }

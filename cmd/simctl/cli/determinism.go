@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"distsim/cmd/simctl/internal/subject"
+	"distsim/internal/text/english"
 	"distsim/scenarios"
 	"distsim/sim"
 )
@@ -53,7 +54,7 @@ func firstDifference(p *subject.Plan, seen sim.Divergence) (sim.Divergence, erro
 func addDeterministic(r *scenarios.Report, d sim.Divergence) {
 	p := scenarios.PropertyReport{Name: "deterministic", Declared: scenarios.Holds.String(), Verdict: "holds", Nodes: []string{}}
 	if d.Same {
-		p.Detail = fmt.Sprintf("two runs agree on %s, including payloads and views", scenarios.Plural(d.Seq, "record"))
+		p.Detail = fmt.Sprintf("two runs agree on %s, including payloads and views", english.Plural(d.Seq, "record"))
 	} else {
 		no := false
 		p.Verdict, p.Detail = "violated", "two runs of this seed diverge: "+d.Message

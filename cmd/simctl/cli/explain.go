@@ -20,7 +20,7 @@ import (
 	"distsim/internal/report/shrunk"
 	"distsim/internal/run"
 	"distsim/internal/shrink"
-	"distsim/internal/text/phrase"
+	"distsim/internal/text/english"
 )
 
 // explainFlags are what a user says about an explanation.
@@ -274,12 +274,12 @@ func (x *explained) origin() string {
 	case x.kept:
 		how = "as it was saved"
 	case x.Account != nil && (x.Account.Steps < x.StepsBefore || to.Faults < from.Faults):
-		how = fmt.Sprintf("shrunk from %s and %s to %s and %s", amount(from.Faults, "fault"), amount(x.StepsBefore, "step"),
-			amount(to.Faults, "fault"), amount(x.Account.Steps, "step"))
+		how = fmt.Sprintf("shrunk from %s and %s to %s and %s", english.Amount(from.Faults, "fault"), english.Amount(x.StepsBefore, "step"),
+			english.Amount(to.Faults, "fault"), english.Amount(x.Account.Steps, "step"))
 	case to.Operations < from.Operations:
-		how = fmt.Sprintf("shrunk from %s to %d", phrase.Count(from.Operations, "operation", "operations"), to.Operations)
+		how = fmt.Sprintf("shrunk from %s to %d", english.Plural(from.Operations, "operation"), to.Operations)
 	case to.Faults < from.Faults:
-		how = fmt.Sprintf("shrunk from %s to %d", phrase.Count(from.Faults, "fault", "faults"), to.Faults)
+		how = fmt.Sprintf("shrunk from %s to %d", english.Plural(from.Faults, "fault"), to.Faults)
 	case to.Records < from.Records:
 		how = fmt.Sprintf("shrunk from %d trace records to %d", from.Records, to.Records)
 	case len(x.Unfinished) > 0:

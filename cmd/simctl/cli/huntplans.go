@@ -12,6 +12,7 @@ import (
 	"distsim/internal/files"
 	"distsim/internal/hunt"
 	"distsim/internal/report/cause"
+	"distsim/internal/text/english"
 	"distsim/scenarios"
 )
 
@@ -50,7 +51,7 @@ func (a *app) tryPlans(ctx context.Context, plans *failure.Finds, f *huntFlags) 
 		}
 	}
 	if len(settings.Plans) > 0 {
-		a.env.Notef("running %s of %s", amount(len(settings.Plans), "saved plan"), f.planDir)
+		a.env.Notef("running %s of %s", english.Amount(len(settings.Plans), "saved plan"), f.planDir)
 	}
 	session := hunt.Begin(settings)
 	for job := range session.Jobs() {

@@ -13,7 +13,7 @@ import (
 	"distsim/internal/hunt"
 	"distsim/internal/report/cause"
 	"distsim/internal/report/shrunk"
-	"distsim/internal/text/phrase"
+	"distsim/internal/text/english"
 	"distsim/scenarios"
 )
 
@@ -149,9 +149,9 @@ func violationsFound(rep *scenarios.HuntReport, why hunt.Reason) (text string, n
 // shareOfSeeds is "2 of 10 seeds". Failures found beyond a seed that never finished are not in rep.Ran.
 func shareOfSeeds(n uint64, rep *scenarios.HuntReport) string {
 	if len(rep.Stuck) > 0 {
-		return amount(n, "seed")
+		return english.Amount(n, "seed")
 	}
-	return phrase.Thousands(n) + " of " + amount(rep.Ran, "seed")
+	return english.Thousands(n) + " of " + english.Amount(rep.Ran, "seed")
 }
 
 // seedsRun is "seed 5" or "seeds 1-50".
@@ -184,7 +184,7 @@ func huntFindings(rep *scenarios.HuntReport, verdict string, named bool) []strin
 			}
 		}
 		if n := uint64(len(c.Seeds)); n > 1 {
-			add("  %s fail this way: %s", amount(n, "seed"), cause.FirstSeeds(c.Seeds, n))
+			add("  %s fail this way: %s", english.Amount(n, "seed"), cause.FirstSeeds(c.Seeds, n))
 		}
 	}
 	if rep.Missing > 0 {
@@ -214,7 +214,7 @@ func expectedFindings(rep *scenarios.HuntReport) []string {
 		for i, x := range rep.Seen {
 			seeds[i] = x.Seed
 		}
-		out = append(out, fmt.Sprintf("  %s fail as expected: %s", amount(rep.Declared, "seed"), cause.FirstSeeds(seeds, rep.Declared)))
+		out = append(out, fmt.Sprintf("  %s fail as expected: %s", english.Amount(rep.Declared, "seed"), cause.FirstSeeds(seeds, rep.Declared)))
 	}
 	return out
 }
@@ -229,9 +229,9 @@ func huntFacts(rep *scenarios.HuntReport, f *huntFlags) []fact {
 	for _, d := range rep.Coverage.Open() {
 		out = append(out, fact{"coverage", d.String()})
 	}
-	out = append(out, fact{"simulated", simulated(rep.VirtualNS) + ", " + amount(rep.Events, "event")})
+	out = append(out, fact{"simulated", simulated(rep.VirtualNS) + ", " + english.Amount(rep.Events, "event")})
 	if rep.Undecided > rep.OutOfBudget && rep.Exit() != exitInconclusive {
-		out = append(out, fact{"undecided", amount(rep.Undecided, "seed")})
+		out = append(out, fact{"undecided", english.Amount(rep.Undecided, "seed")})
 	}
 	if rep.BlackBox {
 		out = append(out, fact{"black box", "invariants ignored, no scripted faults"})

@@ -18,6 +18,7 @@ import (
 	"distsim/internal/guests/guesttrace"
 	"distsim/internal/hunt"
 	"distsim/internal/shrink/reduce"
+	"distsim/internal/text/english"
 	"distsim/scenarios"
 	"distsim/sim"
 )
@@ -156,7 +157,7 @@ func (r *maelstromReport) verdict(rep *scenarios.HuntReport) verdict {
 	case hunt.Violations:
 		v.reason = r.violation(rep.Undecided > 0)
 	case hunt.Interrupted:
-		v.reason = "after " + amount(rep.Ran, "seed")
+		v.reason = "after " + english.Amount(rep.Ran, "seed")
 	case hunt.Undecided:
 		v.reason = fmt.Sprintf("seed %d: %s", *rep.Doubtful, rep.Reason)
 	case hunt.NoViolations:

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"time"
 
+	"distsim/internal/text/english"
 	"distsim/scenarios"
 )
 
@@ -19,7 +20,7 @@ func measuredText(m scenarios.Measured) string {
 	case m.Sampled != nil:
 		if m.Samples > 0 {
 			return fmt.Sprintf("p50 %s, p99 %s, max %s of %s", figure(m.Unit, m.P50), figure(m.Unit, m.P99), figure(m.Unit, m.Max),
-				scenarios.Plural(uint64(m.Samples), "sample"))
+				english.Plural(uint64(m.Samples), "sample"))
 		}
 	case m.Counted != nil:
 		if v := m.Counted.Value; v != nil {

@@ -12,6 +12,7 @@ import (
 
 	"distsim/cmd/simctl/internal/failure"
 	"distsim/internal/hunt"
+	"distsim/internal/text/english"
 	"distsim/scenarios"
 )
 
@@ -86,7 +87,7 @@ func (a *app) reportMerged(rep *scenarios.HuntReport, f *huntFlags) error {
 			facts = append(facts, fact{"missing", "the report of shard " + strings.Join(lacking, ", ")})
 		}
 		for _, k := range rep.Known {
-			facts = append(facts, fact{"known", fmt.Sprintf("%s, in %s", printable(k.Name), amount(k.Count, "seed"))})
+			facts = append(facts, fact{"known", fmt.Sprintf("%s, in %s", printable(k.Name), english.Amount(k.Count, "seed"))})
 		}
 		for _, line := range totals.NotTested {
 			facts = append(facts, fact{"not tested", printable(line)})

@@ -10,7 +10,7 @@ import (
 
 	bar "github.com/jedib0t/go-pretty/v6/progress"
 
-	"distsim/scenarios"
+	"distsim/internal/text/english"
 )
 
 // progress shows on stderr how far a hunt is: a bar on a terminal, else a line
@@ -72,9 +72,9 @@ func (p *plainLines) print(note string) {
 	}
 	p.silence.Reset(longestSilence)
 	p.due = time.Now().Add(p.every)
-	so := scenarios.Plural(p.done, p.unit)
+	so := english.Plural(p.done, p.unit)
 	if p.total > 0 {
-		so = fmt.Sprintf("%d of %s", p.done, scenarios.Plural(p.total, p.unit))
+		so = fmt.Sprintf("%d of %s", p.done, english.Plural(p.total, p.unit))
 	}
 	fmt.Fprintf(p.w, "%s: %s after %v%s\n", p.label, so, time.Since(p.start).Round(time.Second), note)
 }

@@ -11,6 +11,7 @@ import (
 	"distsim/internal/guests/guesttrace"
 	"distsim/internal/plan/noeffect"
 	"distsim/internal/run"
+	"distsim/internal/text/english"
 	"distsim/internal/text/escape"
 	"distsim/internal/text/phrase"
 	"distsim/scenarios"
@@ -160,12 +161,12 @@ func instant(p scenarios.PropertyReport) string {
 func statistics(r *scenarios.Report) string {
 	var parts []string
 	if h := r.History; h.Ops > 0 {
-		parts = append(parts, fmt.Sprintf("%s (%s)", amount(h.Ops, "operation"), run.Outcomes{OK: h.OK, Failed: h.Failed, Unknown: h.Unknown}.Summary()))
+		parts = append(parts, fmt.Sprintf("%s (%s)", english.Amount(h.Ops, "operation"), run.Outcomes{OK: h.OK, Failed: h.Failed, Unknown: h.Unknown}.Summary()))
 	}
 	if r.Coverage != nil {
 		parts = append(parts, cmp.Or(r.Coverage.FaultSummary(), "no faults"))
 	}
-	return strings.Join(append(parts, amount(r.Events, "event"), simulated(r.VirtualNS)+" simulated"), ", ")
+	return strings.Join(append(parts, english.Amount(r.Events, "event"), simulated(r.VirtualNS)+" simulated"), ", ")
 }
 
 // simulated is an amount of virtual time: to the millisecond, or from a minute on to the second.
@@ -182,7 +183,7 @@ func (a *app) showCaveats(r *scenarios.Report) {
 		a.out.printf("%s: %s\n", printable(m.Name), measuredText(m))
 	}
 	if c := r.CutShort; c != nil {
-		a.out.printf("note: the run ended after only %s of %s had been invoked\n", phrase.Thousands(c.Begun), amount(c.Asked, "operation"))
+		a.out.printf("note: the run ended after only %s of %s had been invoked\n", english.Thousands(c.Begun), english.Amount(c.Asked, "operation"))
 	}
 	if c := r.Coverage; c != nil && !a.verbose {
 		for _, line := range c.Cautions() {

@@ -22,6 +22,7 @@ import (
 	"distsim/cmd/simctl/internal/stress/gotest"
 	"distsim/internal/doubt"
 	"distsim/internal/files"
+	"distsim/internal/text/english"
 	"distsim/internal/text/shell"
 )
 
@@ -306,7 +307,7 @@ func (a *app) stressSweep(ctx context.Context, all []*stress.Selection, f *stres
 	total = plannedRuns(&sweep)
 	sweep.Shrinking = func(failures int) {
 		bar.stop()
-		fmt.Fprintf(f.notes, "stress %s: shrinking %s\n", printable(f.title()), amount(failures, "failure"))
+		fmt.Fprintf(f.notes, "stress %s: shrinking %s\n", printable(f.title()), english.Amount(failures, "failure"))
 	}
 	reports, err := sweep.Run(ctx)
 	bar.stop()

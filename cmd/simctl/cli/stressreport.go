@@ -16,6 +16,7 @@ import (
 	"distsim/cmd/simctl/internal/stress/render"
 	"distsim/internal/doubt"
 	"distsim/internal/guests"
+	"distsim/internal/text/english"
 	"distsim/internal/text/shell"
 )
 
@@ -109,15 +110,15 @@ func stressVerdict(reports []*stress.Report) (sum stress.Report, v verdict) {
 	v = verdict{exit: stressExit(&sum), reason: render.Counts(&sum)}
 	var unjudged []string
 	if n := len(sum.Tests) - sum.Count(stress.Pass); n > 0 {
-		unjudged = append(unjudged, amount(n, "test"))
+		unjudged = append(unjudged, english.Amount(n, "test"))
 	}
 	if n := sum.UnsupportedSubtests(); n > 0 {
-		unjudged = append(unjudged, amount(n, "subtest"))
+		unjudged = append(unjudged, english.Amount(n, "subtest"))
 	}
 	if v.exit == exitOK && unjudged != nil {
 		v.caveat = fmt.Sprintf(" (%s not judged)", strings.Join(unjudged, " and "))
 	} else if broken > 0 {
-		v.caveat = fmt.Sprintf(" (%s cannot run)", amount(broken, "package"))
+		v.caveat = fmt.Sprintf(" (%s cannot run)", english.Amount(broken, "package"))
 	}
 	return sum, v
 }

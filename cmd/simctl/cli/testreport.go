@@ -13,6 +13,7 @@ import (
 	"distsim/internal/files"
 	"distsim/internal/hunt"
 	"distsim/internal/run"
+	"distsim/internal/text/english"
 	"distsim/scenarios"
 )
 
@@ -171,14 +172,14 @@ func weakPass(rep *scenarios.HuntReport, f *huntFlags) (notes []string) {
 		notes = append(notes, "no run had any fault; list some kinds in x-sim.faults, or remove that key")
 	}
 	if rep.Ran < fewSeeds && rep.Coverage.Matrix == nil && (f.cpu.Default || f.seeds.open) {
-		notes = append(notes, fmt.Sprintf("only %s ran, and most bugs need more; use --seeds 1-50 or a longer --for, or make the services cheaper to boot", amount(rep.Ran, "seed")))
+		notes = append(notes, fmt.Sprintf("only %s ran, and most bugs need more; use --seeds 1-50 or a longer --for, or make the services cheaper to boot", english.Amount(rep.Ran, "seed")))
 	}
 	return notes
 }
 
 // timeTaken is the last line of a hunt. For a test it covers the whole command.
 func (a *app) timeTaken(rep *scenarios.HuntReport, f *huntFlags) string {
-	seeds := scenarios.Plural(rep.Ran, "seed")
+	seeds := english.Plural(rep.Ran, "seed")
 	if rep.Test == nil || rep.Test.Summary == nil {
 		return fmt.Sprintf("%s in %v", seeds, time.Duration(rep.WallNS).Round(time.Millisecond))
 	}

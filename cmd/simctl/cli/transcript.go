@@ -12,6 +12,7 @@ import (
 	"distsim/internal/describe/transcript"
 	"distsim/internal/explain/account"
 	"distsim/internal/run"
+	"distsim/internal/text/english"
 	"distsim/scenarios"
 	"distsim/sim"
 )
@@ -78,7 +79,7 @@ func (a *app) transcript(run *scenarios.Run, v *viewFlags) error {
 	for _, id := range v.only {
 		if !exists(run.Result, id) {
 			return fmt.Errorf("--node %v: %s has %s and %s", id, run.Report.Scenario,
-				scenarios.Plural(len(run.Result.Servers), "server"), scenarios.Plural(len(run.Result.Clients), "client"))
+				english.Plural(len(run.Result.Servers), "server"), english.Plural(len(run.Result.Clients), "client"))
 		}
 	}
 	if v.events {

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"distsim/internal/text/phrase"
+	"distsim/internal/text/english"
 	"distsim/scenarios"
 )
 
@@ -74,7 +74,7 @@ func (a *app) conclude(title string, v verdict, asJSON bool, document any, detai
 // runVerdict is the verdict on one run.
 func runVerdict(r *scenarios.Report) verdict {
 	of := func(some []scenarios.PropertyReport) string {
-		return fmt.Sprintf("%d of %s", len(some), phrase.Count(len(r.Properties), "property", "properties"))
+		return fmt.Sprintf("%d of %s", len(some), english.Count(len(r.Properties), "property", "properties"))
 	}
 	violated, undecided, missing := propertiesThat(r, isViolated), propertiesThat(r, isUndecided), propertiesThat(r, isMissing)
 	v := verdict{exit: r.Exit(), expected: len(violated) > 0, undecided: len(undecided) > 0}
@@ -130,12 +130,4 @@ func expectation(declared string) string {
 		return "may fail"
 	}
 	return declared
-}
-
-// amount is a count with separators, and its noun: 1 event, 2,537 events.
-func amount[N int | uint64](n N, noun string) string {
-	if n == 1 {
-		return "1 " + noun
-	}
-	return phrase.Thousands(n) + " " + noun + "s"
 }

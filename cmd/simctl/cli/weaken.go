@@ -11,6 +11,7 @@ import (
 	"distsim/cmd/simctl/internal/subject"
 	"distsim/internal/files"
 	"distsim/internal/hunt/weaken"
+	"distsim/internal/text/english"
 	"distsim/scenarios"
 )
 
@@ -109,19 +110,19 @@ func weakenReason(r *weaken.Report) string {
 	detectable := slices.DeleteFunc(slices.Clone(tried), func(x weaken.Row) bool { return x.Tolerated })
 	switch missed := len(r.Unnoticed()); {
 	case r.Interrupted:
-		return amount(r.Ran, "seed") + " run"
+		return english.Amount(r.Ran, "seed") + " run"
 	case r.Control.Noticed > 0:
 		return "the scenario fails without any weakening"
 	case missed > 0:
-		return fmt.Sprintf("%d of %s not detected", missed, amount(len(detectable), "weakening"))
+		return fmt.Sprintf("%d of %s not detected", missed, english.Amount(len(detectable), "weakening"))
 	case len(r.Needed()) > 0:
-		return amount(len(r.Needed()), "tolerated weakening") + " caused a violation"
+		return english.Amount(len(r.Needed()), "tolerated weakening") + " caused a violation"
 	case len(tried) == 0:
 		return "no weakening applies"
 	case len(tried) > len(detectable):
-		return fmt.Sprintf("%s detected, %d tolerated", amount(len(detectable), "weakening"), len(tried)-len(detectable))
+		return fmt.Sprintf("%s detected, %d tolerated", english.Amount(len(detectable), "weakening"), len(tried)-len(detectable))
 	}
-	return amount(len(tried), "weakening") + " detected"
+	return english.Amount(len(tried), "weakening") + " detected"
 }
 
 // whyNoPlan explains a weakening that has no plan.

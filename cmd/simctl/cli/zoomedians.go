@@ -5,8 +5,8 @@ import (
 	"strings"
 	"time"
 
+	"distsim/internal/text/english"
 	"distsim/internal/zoo"
-	"distsim/scenarios"
 )
 
 // showMedians is showZoo for black-box hunts.
@@ -25,10 +25,10 @@ func (a *app) showMedians(rep *zoo.Report) {
 	}
 	limit := fmt.Sprintf("%v of CPU time", time.Duration(rep.CPULimitNS))
 	if rep.Within > 0 {
-		limit = amount(rep.Within, "seed") + " and " + limit
+		limit = english.Amount(rep.Within, "seed") + " and " + limit
 	}
 	a.out.printf("Black box: no invariants, no scripted faults. Medians are over %s, each hunted for at most %s.\n",
-		scenarios.Plural(uint64(len(rep.Bases)), "base seed"), limit)
+		english.Plural(uint64(len(rep.Bases)), "base seed"), limit)
 	a.showKept(rep)
 }
 

@@ -8,8 +8,8 @@ import (
 	"github.com/jedib0t/go-pretty/v6/text"
 
 	"distsim/internal/files"
+	"distsim/internal/text/english"
 	"distsim/internal/zoo"
-	"distsim/scenarios"
 )
 
 // listZoo says what bugs there are.
@@ -85,7 +85,7 @@ func bugsFound(rep *zoo.Report) string {
 		}
 	}
 	hunted := len(rep.Bugs) - skipped
-	line := fmt.Sprintf("%d of %s found", found, scenarios.Plural(uint64(hunted), "bug"))
+	line := fmt.Sprintf("%d of %s found", found, english.Plural(uint64(hunted), "bug"))
 	if skipped > 0 {
 		line += fmt.Sprintf("; %d more visible only to an invariant", skipped)
 	}
@@ -113,11 +113,11 @@ func controlCell(c *zoo.Control) string {
 	case !c.Clean:
 		return "FAIL"
 	}
-	return "PASS, " + scenarios.Plural(c.Seeds, "seed")
+	return "PASS, " + english.Plural(c.Seeds, "seed")
 }
 
 func huntCell(h *zoo.Hunt) string {
-	so := fmt.Sprintf("%s, %.2fs", scenarios.Plural(h.Seeds, "seed"), time.Duration(h.CPUNS).Seconds())
+	so := fmt.Sprintf("%s, %.2fs", english.Plural(h.Seeds, "seed"), time.Duration(h.CPUNS).Seconds())
 	if !h.Found {
 		return "not found in " + so
 	}

@@ -11,7 +11,7 @@ import (
 
 	"distsim/internal/dev/sweep"
 	"distsim/internal/dev/testlevel"
-	"distsim/internal/text/phrase"
+	"distsim/internal/text/english"
 )
 
 const allSeeds = "hunt dice --seeds 1-6000 --keep-going --json"
@@ -108,6 +108,6 @@ func TestSweepTheFirstSeedRunsAlthoughTimeIsUp(t *testing.T) {
 func TestSweepMillionSeeds(t *testing.T) {
 	sweep.Only(t)
 	seeds := testlevel.Pick(t, 0, 100_000, 1_000_000)
-	want := fmt.Sprintf(`(?s) of %s seeds\n.*seeds +1-%d\n`, phrase.Thousands(seeds), seeds)
+	want := fmt.Sprintf(`(?s) of %s seeds\n.*seeds +1-%d\n`, english.Thousands(seeds), seeds)
 	newHarness(t).start("simfleet hunt dice --seeds 1-%d --keep-going --no-explain", seeds).exits(1, want)
 }

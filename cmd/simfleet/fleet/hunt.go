@@ -11,6 +11,7 @@ import (
 	"distsim/cmd/internal/projects"
 	"distsim/cmd/simfleet/internal/broker"
 	"distsim/cmd/simfleet/internal/work"
+	"distsim/internal/text/english"
 	"distsim/internal/text/escape"
 	"distsim/scenarios"
 )
@@ -173,7 +174,7 @@ func (f *fleet) watch(hunt *scenarios.Hunt, h *work.Hunt, lanes int, lease time.
 			err = context.Cause(ctx)
 		}
 		if h.State != work.Done {
-			f.Note(fmt.Sprintf("the server has %s of this hunt; resume with: %s", scenarios.Plural(h.Ran, "seed"), f.resumeCommand(h)))
+			f.Note(fmt.Sprintf("the server has %s of this hunt; resume with: %s", english.Plural(h.Ran, "seed"), f.resumeCommand(h)))
 		}
 		return err
 	}

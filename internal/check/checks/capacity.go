@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"distsim/internal/plan/recovery"
+	"distsim/internal/text/english"
 	"distsim/sim"
 )
 
@@ -82,7 +83,7 @@ func (c *Checker) checkCapacity() bool {
 	violation := func() sim.Violation {
 		v := sim.Violation{Nodes: b.Callers(), Headline: "the service does not regain its capacity"}
 		v.Detail = fmt.Sprintf("%s, concurrent calls get at most %s to %v; without faults they get %d",
-			c.blame(&v, span{c.comparedAt, c.World.Now()}), plural(most, "connection"), b.Backends()[0], b.Width)
+			c.blame(&v, span{c.comparedAt, c.World.Now()}), english.Plural(most, "connection"), b.Backends()[0], b.Width)
 		v.Evidence.Fact, v.Evidence.Symptom = "fewer connections at once", "fewer connections at once"
 		return v
 	}

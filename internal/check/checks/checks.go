@@ -1,7 +1,6 @@
 package checks
 
 import (
-	"fmt"
 	"time"
 
 	"distsim/checker"
@@ -162,11 +161,4 @@ func (c *Checker) Finish(healed sim.Time) (ok bool) {
 func (c *Checker) Stop() {
 	c.Account.KeepsCalls = false
 	c.releaseCalls()
-}
-
-func plural(n int, what string) string {
-	if n != 1 {
-		what += "s"
-	}
-	return fmt.Sprint(n, " ", what)
 }

@@ -8,6 +8,7 @@ import (
 
 	"distsim/internal/guests/words"
 	"distsim/internal/plan/recovery"
+	"distsim/internal/text/english"
 	"distsim/internal/text/phrase"
 	"distsim/sim"
 )
@@ -208,7 +209,7 @@ func (c *Checker) oddRates(s span) (all []Oddity) {
 			continue
 		}
 		all = append(all, Oddity{recovery.Rate + ": " + k.Name, fmt.Sprintf("%v after the faults healed, idle servers have %s %s in %v; without faults they have it %s",
-			time.Duration(s.To-c.healed).Round(time.Second), quoted(k.Text, k.Name), plural(got, "time"), time.Duration(s.To-s.From).Round(time.Second), plural(want, "time"))})
+			time.Duration(s.To-c.healed).Round(time.Second), quoted(k.Text, k.Name), english.Plural(got, "time"), time.Duration(s.To-s.From).Round(time.Second), english.Plural(want, "time"))})
 	}
 	return all
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"distsim/internal/plan/recovery"
+	"distsim/internal/text/english"
 )
 
 // A handler that each reconnect registers again does its work twice, and the probe still passes. So the rounds after the
@@ -72,7 +73,7 @@ func (c *Checker) compareRounds() {
 				"so work may be done twice, unless their number grows with the data"
 			ago := time.Duration(c.World.Now() - c.healed).Round(time.Second)
 			c.doubled = append(c.doubled, Oddity{recovery.Rate + ": " + k.Name,
-				fmt.Sprintf(text, ago, plural(got.Requests, "request"), quoted(k.sent[len(k.sent)-1].text, k.Name), usual.Requests)})
+				fmt.Sprintf(text, ago, english.Plural(got.Requests, "request"), quoted(k.sent[len(k.sent)-1].text, k.Name), usual.Requests)})
 		}
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"distsim/internal/evidence"
 	"distsim/internal/guests"
 	"distsim/internal/plan/recovery"
+	"distsim/internal/text/english"
 	"distsim/internal/text/phrase"
 	"distsim/sim"
 	"distsim/sim/history"
@@ -204,7 +205,7 @@ func (c *Checker) judgeProbe(b *recovery.Baseline, round int) (unfit string) {
 	v.Property, v.Headline = recovery.Probe, "the probe fails without any fault"
 	if round > 1 {
 		v.Headline, v.Evidence.Fact = "the probe passes only once", "it passes only once"
-		v.Detail = fmt.Sprintf("after %s that passed, ", plural(round-1, "run")) + v.Detail + "; let each run use new names, or accept what an earlier one has left"
+		v.Detail = fmt.Sprintf("after %s that passed, ", english.Plural(round-1, "run")) + v.Detail + "; let each run use new names, or accept what an earlier one has left"
 	}
 	if round > 2 {
 		v.Headline, v.Evidence.Fact = "the probe stops passing even without faults", "stops passing even without faults"

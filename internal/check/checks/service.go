@@ -6,6 +6,7 @@ import (
 
 	"distsim/internal/guests"
 	"distsim/internal/plan/recovery"
+	"distsim/internal/text/english"
 	"distsim/internal/text/phrase"
 	"distsim/sim"
 	"distsim/sim/history"
@@ -97,7 +98,7 @@ func (c *Checker) awaitService(passes int) bool {
 		}
 		if c.bestPasses > 0 {
 			v.Headline = "the probe passes only now and then"
-			v.Detail = fmt.Sprintf("after at most %s in a row (%d without faults), %s", plural(c.bestPasses, "passing run"), c.baseline.Passes, v.Detail)
+			v.Detail = fmt.Sprintf("after at most %s in a row (%d without faults), %s", english.Plural(c.bestPasses, "passing run"), c.baseline.Passes, v.Detail)
 		}
 		v.Detail = c.blame(&v, damage) + ", " + v.Detail
 		return v

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"distsim/internal/text/english"
 	"distsim/internal/text/phrase"
 )
 
@@ -152,7 +153,7 @@ func (t *text) later(l *Later) {
 
 // counted says how many results and nodes differ, leaving out a zero.
 func counted(results, nodes int) string {
-	a, b := phrase.Count(results, "result", "results"), phrase.Count(nodes, "node", "nodes")
+	a, b := english.Plural(results, "result"), english.Plural(nodes, "node")
 	switch {
 	case nodes == 0:
 		return a

@@ -10,7 +10,7 @@ import (
 	"distsim/internal/describe/conns"
 	"distsim/internal/guests/words"
 	"distsim/internal/lazyregexp"
-	"distsim/internal/text/phrase"
+	"distsim/internal/text/english"
 	"distsim/sim"
 )
 
@@ -42,7 +42,7 @@ func FailedCalls(t *sim.Trace, servers []sim.NodeID, about func(text string) boo
 		}
 		all = append(all, call)
 		if w := nextWrite(t, net, began, failed, end); w != nil {
-			text := fmt.Sprintf("%v writes %s to %q", server, phrase.Count(int(w.K), "byte", "bytes"), t.NameOf(&w.Core))
+			text := fmt.Sprintf("%v writes %s to %q", server, english.Plural(int(w.K), "byte"), t.NameOf(&w.Core))
 			all = append(all, Remark{w.Seq, text, "it has received no data since the failed call began"})
 		}
 	}

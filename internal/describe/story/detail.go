@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"distsim/internal/guests/words"
+	"distsim/internal/text/english"
 	"distsim/internal/text/phrase"
 	"distsim/sim"
 )
@@ -207,7 +208,7 @@ func (t *Teller) effects(step *sim.Record) string {
 	}
 	var words []string
 	if len(files) > 0 {
-		words = append(words, "writes "+enumerate(files))
+		words = append(words, "writes "+english.And(files))
 	}
 	for _, name := range types {
 		words = append(words, "sends "+name+" to "+people(receivers[name]))

@@ -9,7 +9,7 @@ import (
 
 	"distsim/internal/describe/causalslice"
 	"distsim/internal/kernel/role"
-	"distsim/internal/text/phrase"
+	"distsim/internal/text/english"
 	"distsim/sim"
 )
 
@@ -61,7 +61,7 @@ func (t *Teller) changes(r *sim.Record, v sim.Violation, turn string) string {
 		list = append(list, c.words)
 	}
 	if shown < len(all) {
-		list = append(list, phrase.Count(len(all)-shown, "more field", "more fields"))
+		list = append(list, english.Plural(len(all)-shown, "more field"))
 	}
 	return strings.Join(list, ", ")
 }

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"distsim/internal/text/phrase"
+	"distsim/internal/text/english"
 	"distsim/sim"
 )
 
@@ -38,7 +38,7 @@ func (t *Teller) outcome(promises int) moment {
 			answered++
 		}
 	}
-	m := moment{seq: t.trace.Len, weight: final, note: phrase.Count(answered, "operation", "operations") + " and " + phrase.Count(len(t.faults), "fault", "faults")}
+	m := moment{seq: t.trace.Len, weight: final, note: english.Plural(answered, "operation") + " and " + english.Plural(len(t.faults), "fault")}
 	m.text = fmt.Sprintf("all %d properties hold", promises)
 	if promises == 1 {
 		m.text = "the property holds"
@@ -65,7 +65,7 @@ func (t *Teller) survived(f *fault) []moment {
 	if !t.cast.at(old, seq).down {
 		whom := "no requests"
 		if n := t.answers(old, f.Fault, seq); n > 0 {
-			whom = phrase.Count(n, "request", "requests")
+			whom = english.Plural(n, "request")
 		}
 		takes.note = fmt.Sprintf("%v has served %s since the fault", old, whom)
 	}

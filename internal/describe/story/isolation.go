@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"unicode/utf8"
+
+	"distsim/internal/text/english"
 )
 
 // The anomalies of transactions have the names that Adya's thesis and Elle give them.
@@ -79,7 +81,7 @@ func (c Cycle) headline(name string) string {
 		miss = *lost
 	}
 	form := c.headlineForm(name)
-	text := strings.NewReplacer("%a", enumerate(ids), "%r", miss.From, "%w", miss.To).Replace(form)
+	text := strings.NewReplacer("%a", english.And(ids), "%r", miss.From, "%w", miss.To).Replace(form)
 	if len(ids) == len(c) && utf8.RuneCountInString(text) <= longestHeadline {
 		return text
 	}

@@ -14,6 +14,7 @@ import (
 	"distsim/internal/guests/words"
 	"distsim/internal/lazyregexp"
 	"distsim/internal/plan/faultkind"
+	"distsim/internal/text/english"
 	"distsim/internal/text/phrase"
 	"distsim/sim"
 	"distsim/sim/history"
@@ -136,9 +137,9 @@ func (t *Teller) rivals(id sim.NodeID, now belief, seq uint64) string {
 	}
 	switch {
 	case len(leaders) > 0 && !(t.guests && t.hasGroups(append(leaders, id), seq)):
-		return fmt.Sprintf("%s still %s it is the %s", people(leaders), agree(leaders, "believes", "believe"), now.role)
+		return fmt.Sprintf("%s still %s it is the %s", people(leaders), english.Agree(len(leaders), "believes", "believe"), now.role)
 	case len(holders) > 0:
-		return fmt.Sprintf("%s %s still in it", people(holders), agree(holders, "is", "are"))
+		return fmt.Sprintf("%s %s still in it", people(holders), english.Agree(len(holders), "is", "are"))
 	}
 	return ""
 }
@@ -240,7 +241,7 @@ func (t *Teller) answeredInVain(op history.Op) string {
 	case lock.Kind == ops.Acquire && lock.Wait > 0 && took >= lock.Wait:
 		return fmt.Sprintf("does not get the lock within %v", lock.Wait)
 	}
-	return "gets " + phrase.Count(responses, "response", "responses") + ", but no result"
+	return "gets " + english.Plural(responses, "response") + ", but no result"
 }
 
 // follows reports whether a chain of messages leads from a request of an operation to a delivery. A heartbeat has none.

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"distsim/internal/text/english"
 	"distsim/sim"
 )
 
@@ -256,5 +257,5 @@ func (t *Teller) reachAll(f *fault, sides int) string {
 	if sides == 2 {
 		which = "both"
 	}
-	return fmt.Sprintf("; %s %s %s sides", enumerate(who), agree(ids, "reaches", "reach"), which)
+	return fmt.Sprintf("; %s %s %s sides", english.And(who), english.Agree(len(ids), "reaches", "reach"), which)
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"distsim/internal/text/english"
 	"distsim/sim"
 	"distsim/sim/history"
 )
@@ -38,7 +39,7 @@ func (t *Teller) replies(op history.Op) string {
 			words[i] += fmt.Sprintf(" ×%d", count[id])
 		}
 	}
-	return "replies from " + enumerate(words)
+	return "replies from " + english.And(words)
 }
 
 // request is the client's send record that led to a response, if it came after a record; or nil.

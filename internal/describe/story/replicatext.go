@@ -10,6 +10,7 @@ import (
 	"distsim/internal/guests/guesttrace"
 	"distsim/internal/guests/words"
 	"distsim/internal/kernel/role"
+	"distsim/internal/text/english"
 	"distsim/sim"
 	"distsim/sim/history"
 )
@@ -32,7 +33,7 @@ func (t *Teller) replicaEvent(c replicaChange) moment {
 	if len(actions) == 0 {
 		actions = []string{"is " + replicaState(c.Now)}
 	}
-	m.text = c.Node.String() + " " + enumerate(actions)
+	m.text = c.Node.String() + " " + english.And(actions)
 	m.from, m.note = t.guestCalls().Of(c.Record)
 	if m.from != 0 {
 		m.to = c.Node
@@ -149,7 +150,7 @@ func lostByRestart(c replicaChange) string {
 	if lost == nil {
 		return ""
 	}
-	return "it has lost " + enumerate(lost)
+	return "it has lost " + english.And(lost)
 }
 
 // replicaState reads "leader in term 2, last entry 5 of term 2, commit 4".

@@ -10,6 +10,7 @@ import (
 	"unicode/utf8"
 
 	"distsim/internal/describe/wallclock"
+	"distsim/internal/text/english"
 	"distsim/internal/text/phrase"
 	"distsim/sim"
 )
@@ -127,22 +128,7 @@ func names(ids []sim.NodeID) []string {
 }
 
 // people lists machines as a sentence does: n1, n2 and n3.
-func people(ids []sim.NodeID) string { return enumerate(names(ids)) }
-
-func enumerate(all []string) string {
-	if len(all) < 2 {
-		return strings.Join(all, "")
-	}
-	last := len(all) - 1
-	return strings.Join(all[:last], ", ") + " and " + all[last]
-}
-
-func agree(ids []sim.NodeID, one, many string) string {
-	if len(ids) == 1 {
-		return one
-	}
-	return many
-}
+func people(ids []sim.NodeID) string { return english.And(names(ids)) }
 
 // join2 puts two remarks into one, if there are two.
 func join2(a, b string) string {

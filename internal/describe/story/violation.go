@@ -7,7 +7,7 @@ import (
 
 	"distsim/checker"
 	"distsim/internal/describe/causalslice"
-	"distsim/internal/text/phrase"
+	"distsim/internal/text/english"
 	"distsim/sim"
 	"distsim/sim/history"
 )
@@ -50,9 +50,9 @@ func (t *Teller) Anomaly(v sim.Violation, ops []history.Op, cycle []checker.Depe
 // roughly rounds a time down to minutes, or else to seconds.
 func roughly(d time.Duration) string {
 	if d >= time.Minute {
-		return phrase.Count(int(d/time.Minute), "minute", "minutes")
+		return english.Plural(int(d/time.Minute), "minute")
 	}
-	return phrase.Count(int(d/time.Second), "second", "seconds")
+	return english.Plural(int(d/time.Second), "second")
 }
 
 // mostNamed is how many of the operations of a verdict are told, unless they form a cycle.

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"distsim/internal/text/english"
 	"distsim/internal/text/phrase"
 	"distsim/sim"
 )
@@ -165,7 +166,7 @@ func (t *tally) String() string {
 	var words []string
 	add := func(n uint64, one, many string) {
 		if n > 0 {
-			words = append(words, phrase.Count(n, one, many))
+			words = append(words, english.Count(n, one, many))
 		}
 	}
 	add(t.timers, "timer", "timers")

@@ -7,6 +7,7 @@ import (
 	"unicode/utf8"
 
 	"distsim/internal/kernel/role"
+	"distsim/internal/text/english"
 	"distsim/internal/text/phrase"
 )
 
@@ -71,8 +72,7 @@ func either(words, met []string) string {
 			told = append(told, w)
 		}
 	}
-	last := len(told) - 1
-	return strings.Join(told[:last], ", ") + " or " + told[last]
+	return english.Or(told)
 }
 
 // longest is how much of one value or summary a line shows.

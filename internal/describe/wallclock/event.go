@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"distsim/internal/text/english"
 	"distsim/sim"
 )
 
@@ -79,13 +80,13 @@ func (c *Clocks) Jumps(seq uint64) string {
 	if by < 0 {
 		how = "back by " + rounded(-by)
 	}
-	switch last := len(nodes) - 1; {
-	case last < 0:
+	switch len(nodes) {
+	case 0:
 		return ""
-	case last == 0:
+	case 1:
 		return "the wall clock of " + nodes[0] + " jumps " + how
 	default:
-		return "the wall clocks of " + strings.Join(nodes[:last], ", ") + " and " + nodes[last] + " jump " + how
+		return "the wall clocks of " + english.And(nodes) + " jump " + how
 	}
 }
 

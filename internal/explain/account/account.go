@@ -15,7 +15,7 @@ import (
 	"distsim/checker"
 	"distsim/faults"
 	"distsim/internal/run"
-	"distsim/internal/text/phrase"
+	"distsim/internal/text/english"
 )
 
 // Account is a run from the start of its fault phase up to a violation.
@@ -154,12 +154,12 @@ func (a Account) String() string {
 
 // String is for a heading: "9 steps, 1 fault, 2 operations".
 func (s Size) String() string {
-	parts := []string{phrase.Count(s.Steps, "step", "steps"), "no faults"}
+	parts := []string{english.Plural(s.Steps, "step"), "no faults"}
 	if s.Faults > 0 {
-		parts[1] = phrase.Count(s.Faults, "fault", "faults")
+		parts[1] = english.Plural(s.Faults, "fault")
 	}
 	if s.Operations > 0 {
-		parts = append(parts, phrase.Count(s.Operations, "operation", "operations"))
+		parts = append(parts, english.Plural(s.Operations, "operation"))
 	}
 	return strings.Join(parts, ", ")
 }

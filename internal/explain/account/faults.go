@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"distsim/internal/describe/story"
-	"distsim/internal/text/phrase"
+	"distsim/internal/text/english"
 	"distsim/sim"
 )
 
@@ -192,7 +192,7 @@ func (t tally) String() string {
 		if strings.HasSuffix(noun, "sh") || strings.HasSuffix(noun, "s") {
 			plural = noun + "es"
 		}
-		nouns[i] = phrase.Count(counts[noun], noun, plural)
+		nouns[i] = english.Count(counts[noun], noun, plural)
 	}
 	return strings.Join(nouns, ", ")
 }

@@ -9,6 +9,7 @@ import (
 	"unicode/utf8"
 
 	"distsim/internal/describe/values"
+	"distsim/internal/text/english"
 	"distsim/internal/text/escape"
 	"distsim/internal/text/phrase"
 )
@@ -114,7 +115,7 @@ func (p *printer) stall(s *Stall) {
 		p.row(p.margin(r), r)
 	}
 	if s.MoreKinds > 0 {
-		p.WriteString("  and " + phrase.Count(s.MoreKinds, "more kind", "more kinds") + " of step\n")
+		p.WriteString("  and " + english.Plural(s.MoreKinds, "more kind") + " of step\n")
 	}
 	if len(s.States) > 0 {
 		p.heading("The state of the healthy servers at the end:")

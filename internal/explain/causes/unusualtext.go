@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"distsim/internal/text/english"
 	"distsim/internal/text/escape"
 	"distsim/internal/text/phrase"
 )
@@ -69,9 +70,9 @@ func (s *UnusualStep) evidence() string {
 func (c Count) share(what string) string {
 	switch {
 	case c.With == 0:
-		return fmt.Sprintf("none of %s %s", phrase.Thousands(c.Of), what)
+		return fmt.Sprintf("none of %s %s", english.Thousands(c.Of), what)
 	case c.With == c.Of && c.Of > 1:
-		return fmt.Sprintf("all %s %s", phrase.Thousands(c.Of), what)
+		return fmt.Sprintf("all %s %s", english.Thousands(c.Of), what)
 	}
-	return fmt.Sprintf("%s of %s %s", phrase.Thousands(c.With), phrase.Thousands(c.Of), what)
+	return fmt.Sprintf("%s of %s %s", english.Thousands(c.With), english.Thousands(c.Of), what)
 }

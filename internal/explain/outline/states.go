@@ -12,7 +12,7 @@ import (
 	"distsim/internal/lazyregexp"
 	"distsim/internal/run"
 	"distsim/internal/run/extent"
-	"distsim/internal/text/phrase"
+	"distsim/internal/text/english"
 	"distsim/sim"
 )
 
@@ -92,7 +92,7 @@ func listed(all []values.Change, text func(values.Change) string) string {
 		texts = append(texts, text(c))
 	}
 	if more := len(all) - most; more > 0 {
-		texts = append(texts, phrase.Count(more, "more field", "more fields"))
+		texts = append(texts, english.Plural(more, "more field"))
 	}
 	return strings.Join(texts, ", ")
 }

@@ -7,13 +7,14 @@ import (
 
 	"distsim/internal/guests"
 	"distsim/internal/semantics"
+	"distsim/internal/text/english"
 )
 
 // String describes a change for people.
 func (c *Change) String() string {
 	switch c.Kind {
 	case Write:
-		return fmt.Sprintf("%s at %d", count(len(c.Data), "byte"), c.Off)
+		return fmt.Sprintf("%s at %d", english.Plural(len(c.Data), "byte"), c.Off)
 	case Truncate:
 		return fmt.Sprintf("the size %d", c.Off)
 	case Punch:
@@ -31,13 +32,6 @@ func (c *Change) String() string {
 		return fmt.Sprintf("the new directory %q", c.Path)
 	}
 	return fmt.Sprintf("the new file %q", c.Path)
-}
-
-func count(n int, noun string) string {
-	if n == 1 {
-		return "1 " + noun
-	}
-	return fmt.Sprintf("%d %ss", n, noun)
 }
 
 // Erased describes what a crash takes, in the order of the journal. Call it before PowerOff.
@@ -81,7 +75,7 @@ func (v *Volume) writebackNote(first *Change) string {
 
 // loss describes a lost change of a name, or n lost changes of a file's content by the first.
 func (v *Volume) loss(first *Change, n int) string {
-	what := count(n, "write") + " to"
+	what := english.Plural(n, "write") + " to"
 	switch {
 	case first.ofName():
 		return first.String()
@@ -126,7 +120,7 @@ func (v *Volume) lostBytes(n *inode) string {
 	})
 	switch {
 	case zeros:
-		return fmt.Sprintf("%s of %q (it has grown to %s, with zeros for the lost ones)", gaps.ranges(), v.pathOf(n), count(int(f.size), "byte"))
+		return fmt.Sprintf("%s of %q (it has grown to %s, with zeros for the lost ones)", gaps.ranges(), v.pathOf(n), english.Plural(int(f.size), "byte"))
 	case irregular && len(gaps.extents) > 0:
 		return fmt.Sprintf("%s of %q (other unsynced bytes survived)", gaps.ranges(), v.pathOf(n))
 	}
@@ -147,10 +141,7 @@ func (c *content) ranges() string {
 	if n := len(list); n > most {
 		list = append(list[:most-1], fmt.Sprintf("%d more ranges", n-most+1))
 	}
-	if last := len(list) - 1; last > 0 {
-		return "bytes " + strings.Join(list[:last], ", ") + " and " + list[last]
-	}
-	return "bytes " + list[0]
+	return "bytes " + english.And(list)
 }
 
 func (c *Change) whyUnsynced() string {

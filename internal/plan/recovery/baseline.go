@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"distsim/internal/plan/sites"
+	"distsim/internal/text/english"
 	"distsim/sim"
 )
 
@@ -237,13 +238,13 @@ func (b *Baseline) String() string {
 		parts = append(parts, fmt.Sprintf("it succeeds %d times in a row, %v apart", b.Passes, b.Pace))
 	}
 	if n := len(b.Routines); n > 0 {
-		parts = append(parts, "the servers repeat "+count(n, "request")+", which must resume after faults")
+		parts = append(parts, "the servers repeat "+english.Plural(n, "request")+", which must resume after faults")
 	}
 	if b.Random > 0 {
-		parts = append(parts, count(b.Random, "request")+" with a random word can stop unnoticed")
+		parts = append(parts, english.Plural(b.Random, "request")+" with a random word can stop unnoticed")
 	}
 	if n := len(b.Healthy); n > 0 {
-		parts = append(parts, count(n, "passing health check"))
+		parts = append(parts, english.Plural(n, "passing health check"))
 	}
 	if b.Width > 0 {
 		parts = append(parts, fmt.Sprintf("at most %d connections wait at once", b.Width))
@@ -256,11 +257,4 @@ func (b *Baseline) String() string {
 		parts = append(parts, "callers give up after "+strings.Join(texts, ", "))
 	}
 	return strings.Join(parts, "; ")
-}
-
-func count(n int, what string) string {
-	if n != 1 {
-		what += "s"
-	}
-	return fmt.Sprint(n, " ", what)
 }

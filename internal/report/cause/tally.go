@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"distsim/faults"
+	"distsim/internal/text/english"
 	"distsim/internal/text/escape"
-	"distsim/internal/text/phrase"
 )
 
 // A PlanState is what the plan of a known cause has shown.
@@ -87,7 +87,7 @@ func Summary(all []Tally, ran uint64) (lines []string) {
 }
 
 func (t *Tally) seen(ran uint64) string {
-	seeds := phrase.Thousands(ran) + " seeds"
+	seeds := english.Thousands(ran) + " seeds"
 	if ran == 1 {
 		seeds = "1 seed"
 	}
@@ -97,7 +97,7 @@ func (t *Tally) seen(ran uint64) string {
 		text = "no seed was run"
 	}
 	if t.Count > 0 {
-		text = fmt.Sprintf("in %s of %s: %s", phrase.Thousands(t.Count), seeds, FirstSeeds(t.Seeds, t.Count))
+		text = fmt.Sprintf("in %s of %s: %s", english.Thousands(t.Count), seeds, FirstSeeds(t.Seeds, t.Count))
 	}
 	switch {
 	case t.Gone(ran):
@@ -129,7 +129,7 @@ func FirstSeeds(seeds []uint64, total uint64) string {
 	}
 	line := strings.Join(named, ", ")
 	if more := total - uint64(len(named)); more > 0 {
-		line += " and " + phrase.Thousands(more) + " more"
+		line += " and " + english.Thousands(more) + " more"
 	}
 	return line
 }

@@ -6,7 +6,7 @@ import (
 
 	"distsim/internal/explain/causes"
 	"distsim/internal/shrink"
-	"distsim/internal/text/phrase"
+	"distsim/internal/text/english"
 )
 
 // Unfinished is what an analysis has left undone, and what it takes to go on. The zero value is nothing.
@@ -79,4 +79,4 @@ func (u *Unfinished) note(format string, args ...any) {
 	u.Notes = append(u.Notes, fmt.Sprintf(format, args...))
 }
 
-func thousands(n uint64) string { return phrase.Thousands(int(min(n, 1<<31-1))) }
+func thousands(n uint64) string { return english.Thousands(int(min(n, 1<<31-1))) }

@@ -61,8 +61,6 @@ func TestKindOfALaterBuild(t *testing.T) {
 func TestFormats(t *testing.T) {
 	for want, got := range map[string]string{
 		"61.009s":  phrase.Seconds(61*time.Second + 9999*time.Microsecond),
-		"1 crash":  phrase.Count(1, "crash", "crashes"),
-		"0 faults": phrase.Count(0, "fault", "faults"),
 		"Append":   phrase.Bare("raft/raft.Append"),
 		"a  [0m b": phrase.Printable("a\n\x1b[0m\u202eb"),
 		"→→…":      phrase.Cut("→→ →→", 4),

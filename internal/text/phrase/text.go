@@ -28,14 +28,6 @@ func Clock[S any](steps []S, at func(S) int64) func(ns int64) string {
 	return func(ns int64) string { return fmt.Sprintf("%d.%06ds", ns/1e9, ns/1e3%1e6) }
 }
 
-// Count prints a number and its noun: 1 fault, 2 faults.
-func Count[T ~int | ~uint64](n T, one, many string) string {
-	if n == 1 {
-		return "1 " + one
-	}
-	return fmt.Sprintf("%d %s", n, many)
-}
-
 // Bare is the name of a type or timer without its part and package: Append for raft/raft.Append.
 func Bare(name string) string { return name[strings.LastIndexAny(name, "/.")+1:] }
 

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"distsim/nodes/internal/plural"
+	"distsim/internal/text/english"
 	"distsim/sim"
 	"distsim/sim/history/ops"
 )
@@ -138,7 +138,7 @@ func (m *Buckets) Summary() string { return "the digests differ" }
 
 // Summary describes the answer in a transcript.
 func (m *Listing) Summary() string {
-	return plural.Of(len(m.Rows), "row") + " in " + plural.Of(len(m.Buckets), "bucket")
+	return english.Plural(len(m.Rows), "row") + " in " + english.Plural(len(m.Buckets), "bucket")
 }
 
 // Summary describes the rows in a transcript.

@@ -9,6 +9,7 @@ import (
 	"distsim/checker"
 	"distsim/faults"
 	"distsim/internal/hunt/engine"
+	"distsim/internal/text/english"
 	"distsim/nodes/events"
 	"distsim/nodes/events/projection"
 	"distsim/scenarios/internal/kit"
@@ -148,7 +149,7 @@ func judgeReadModels(h []history.Op, models map[string]projection.Model) checker
 				result.Anomaly, result.Ops = "event counted twice", redelivery(h, stream)
 			}
 			result.Detail = fmt.Sprintf("%s: for %s the read model %s counts %s, but there are %d up to position %d",
-				result.Anomaly, stream, name, engine.Plural(uint64(got[stream]), "event"), want[stream], next-1)
+				result.Anomaly, stream, name, english.Plural(uint64(got[stream]), "event"), want[stream], next-1)
 			return result
 		}
 	}

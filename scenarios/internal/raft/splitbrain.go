@@ -6,6 +6,7 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/hunt/engine"
+	"distsim/internal/text/english"
 	"distsim/nodes/kv"
 	"distsim/nodes/primary"
 	"distsim/scenarios/internal/kit"
@@ -188,7 +189,7 @@ func (nothingThrownAway) Check(w *sim.World, node sim.NodeID) *sim.Violation {
 	return &sim.Violation{
 		Headline: fmt.Sprintf("%v discards acknowledged writes", node),
 		Detail: fmt.Sprintf("%v stepped down and discarded acknowledged writes to %s, such as %s = %q",
-			node, engine.Plural(len(s.Lost()), "key"), last.Key, last.Value),
+			node, english.Plural(len(s.Lost()), "key"), last.Key, last.Value),
 		Nodes:  []sim.NodeID{node},
 		Fields: []sim.Place{{Node: node, Field: "lost"}, {Node: node, Field: "role"}},
 	}

@@ -12,8 +12,8 @@ import (
 	"distsim/checker"
 	"distsim/internal/describe/causalslice"
 	"distsim/internal/run"
+	"distsim/internal/text/english"
 	"distsim/internal/text/phrase"
-	"distsim/scenarios"
 	"distsim/sim"
 )
 
@@ -67,7 +67,7 @@ func Diagram(w io.Writer, r *Run, violation *run.Finding, records []uint64) erro
 	if len(s.cast) == 0 {
 		s.cast = slices.Concat(r.Result.Servers, r.Result.Clients)
 	}
-	return s.write(w, r.Title, scenarios.Plural(len(shown), "step")+" that explain "+violation.Property)
+	return s.write(w, r.Title, english.Plural(len(shown), "step")+" that explain "+violation.Property)
 }
 
 // scene chooses what to draw, and says what that is.
@@ -81,7 +81,7 @@ func scene(x *run.Result, f *run.Finding) (shown []*sim.Record, scope string) {
 		matters, about = func(r *sim.Record) bool { return why.Contains(r.Seq) }, " that led to the violation of "+f.Property
 	}
 	all := steps(x.Trace, matters)
-	about = scenarios.Plural(len(all), "step") + about
+	about = english.Plural(len(all), "step") + about
 	switch {
 	case len(all) <= mostSteps:
 		return all, "all " + about

@@ -14,7 +14,7 @@ import (
 	"distsim/internal/report/certify"
 	"distsim/internal/report/triage"
 	"distsim/internal/shrink/reduce"
-	"distsim/internal/text/phrase"
+	"distsim/internal/text/english"
 )
 
 // A Fix is the evidence on whether a change has fixed the failure of a plan.
@@ -113,7 +113,7 @@ func estimating(p *subject.Plan, progress FixProgress) func(n, of int) {
 		}
 		noted = true
 		progress.Stop() // clears its line, until its next tick
-		p.Env.Notef("checking takes about %v for about %s; --for or Ctrl-C ends it early", analysis.About(pace.Time(of)), phrase.Count(of, "run", "runs"))
+		p.Env.Notef("checking takes about %v for about %s; --for or Ctrl-C ends it early", analysis.About(pace.Time(of)), english.Plural(of, "run"))
 	}
 }
 

@@ -13,6 +13,7 @@ import (
 	"distsim/internal/files"
 	"distsim/internal/report/page"
 	"distsim/internal/shrink/reduce"
+	"distsim/internal/text/english"
 	"distsim/scenarios"
 )
 
@@ -128,11 +129,11 @@ func (f *Finds) entry(ctx context.Context, x *scenarios.Failure, o Options) (e p
 }
 
 func (f *Finds) writeIndex(rep *scenarios.HuntReport, entries []page.Entry) error {
-	title := scenarios.Plural(len(entries), "run")
+	title := english.Plural(len(entries), "run")
 	if which := Selection(rep); which != "" && len(entries) == len(representatives(rep)) {
 		title = which
 		if len(rep.Seen) > 0 {
-			title += ", and " + scenarios.Plural(len(rep.Seen), "run") + " with expected violations"
+			title += ", and " + english.Plural(len(rep.Seen), "run") + " with expected violations"
 		}
 	}
 	var text bytes.Buffer

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"strings"
 
+	"distsim/internal/text/english"
 	"distsim/internal/text/escape"
-	"distsim/internal/text/phrase"
 )
 
 // Explain is a result as a student reads it: the failure, and then the verdict.
@@ -22,7 +22,7 @@ func (r Result) Explain() string {
 	}
 	switch r.Verdict {
 	case Solved:
-		fmt.Fprintf(&text, "solved: no violations in %s\n", phrase.Count(r.Seeds, "seed", "seeds"))
+		fmt.Fprintf(&text, "solved: no violations in %s\n", english.Plural(r.Seeds, "seed"))
 	case NotCompiled, NotChecked: // these are errors of the command
 	default:
 		fmt.Fprintf(&text, "not solved yet: %s\n", escape.Line(r.Reason))

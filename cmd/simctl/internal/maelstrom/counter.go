@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"distsim/checker"
-	"distsim/internal/text/phrase"
+	"distsim/internal/text/english"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 )
@@ -72,7 +72,7 @@ func sumsUp(property string, h []history.Op) checker.Result {
 		if got := read.Output.(int64); !further[got-sum] {
 			detail := fmt.Sprintf("wrong total: the final read of %s returned %d, but the acknowledged adds sum to %d", requestOf(read).Node, got, sum)
 			if unknown > 0 {
-				detail += fmt.Sprintf(", and no choice among %s of unknown outcome makes up the difference", phrase.Count(unknown, "add", "adds"))
+				detail += fmt.Sprintf(", and no choice among %s of unknown outcome makes up the difference", english.Plural(unknown, "add"))
 			}
 			return violated(property, detail, append([]*history.Op{read}, acknowledged[:min(len(acknowledged), 3)]...)...)
 		}

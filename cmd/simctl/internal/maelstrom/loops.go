@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"distsim/checker"
-	"distsim/internal/text/phrase"
+	"distsim/internal/text/english"
 	"distsim/sim"
 	"distsim/sim/history"
 )
@@ -126,7 +126,7 @@ func (n *node) admit(to sim.NodeID, m *message) bool {
 	if s.messages <= mostMessages+perOperationAndNode*int(c.rate+1)*c.nodes && s.bytes <= mostBytes {
 		return true
 	}
-	flood := fmt.Sprintf("the nodes sent %s messages with %s bytes within a second, most of %v", phrase.Thousands(s.messages), phrase.Thousands(s.bytes), s.types)
+	flood := fmt.Sprintf("the nodes sent %s messages with %s bytes within a second, most of %v", english.Thousands(s.messages), english.Thousands(s.bytes), s.types)
 	if n.checkMultiplying(flood); !n.failed {
 		n.cutShort(flood)
 	}
@@ -243,7 +243,7 @@ func (n *node) checkGrowth(depth int) {
 		l.heldThen, l.deepestThen = max(l.heldThen, held), max(l.deepestThen, depth)
 	case held > c.manyInFlight() && 2*held > 3*l.heldThen && depth > l.deepestThen+deep:
 		n.fail(stormProperty, "is in a message storm that grows: %s, and the number in flight has risen from %s to %s; does each message cause another?",
-			l.slowed, phrase.Thousands(l.heldThen), phrase.Thousands(held))
+			l.slowed, english.Thousands(l.heldThen), english.Thousands(held))
 	}
 }
 

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"distsim/checker"
-	"distsim/internal/text/phrase"
+	"distsim/internal/text/english"
 	"distsim/sim"
 	"distsim/sim/history"
 )
@@ -81,7 +81,7 @@ func (c *cluster) eachSucceeds(h []history.Op) (required checker.Result, extras 
 	for _, f := range failingTypes(h) {
 		t := requestOf(f.first).Type
 		succeeded, retried := c.retried[t]
-		detail := fmt.Sprintf("no %s succeeded in %s", t, phrase.Count(f.tries, "try", "tries"))
+		detail := fmt.Sprintf("no %s succeeded in %s", t, english.Count(f.tries, "try", "tries"))
 		if retried {
 			detail += ", nor when it was tried again at the end"
 		}

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"distsim/checker"
-	"distsim/internal/text/phrase"
+	"distsim/internal/text/english"
 	"distsim/scenarios"
 	"distsim/sim"
 	"distsim/sim/history"
@@ -72,7 +72,7 @@ func (c *cluster) available(h []history.Op) []checker.Result {
 	}
 	first := &h[slices.IndexFunc(h, func(op history.Op) bool { return op.Outcome != history.OK })]
 	return []checker.Result{violated("availability", fmt.Sprintf("%s at %s got %s; %s of %s operations succeeded, and the availability must be %s",
-		call(first), requestOf(first).Node, why(first), phrase.Thousands(n.OK), phrase.Thousands(n.Ops), c.Text("availability")), first)}
+		call(first), requestOf(first).Node, why(first), english.Thousands(n.OK), english.Thousands(n.Ops), c.Text("availability")), first)}
 }
 
 func (c *cluster) wellFormed(h []history.Op) checker.Result {

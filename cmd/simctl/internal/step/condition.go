@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"distsim/internal/text/english"
 	"distsim/internal/text/phrase"
 	"distsim/scenarios"
 	"distsim/sim"
@@ -124,7 +125,7 @@ func (p *path) node(word string) (sim.NodeID, error) {
 	id, err := sim.ParseNodeID(strings.ToLower(word))
 	if err != nil || !slices.Contains(all, id) {
 		return 0, fmt.Errorf("unknown node %q; the run has %s and %s", word,
-			scenarios.Plural(len(p.result.Servers), "server"), scenarios.Plural(len(p.result.Clients), "client"))
+			english.Plural(len(p.result.Servers), "server"), english.Plural(len(p.result.Clients), "client"))
 	}
 	return id, nil
 }

@@ -8,7 +8,7 @@ import (
 
 	"distsim/internal/doubt"
 	"distsim/internal/lazyregexp"
-	"distsim/internal/text/phrase"
+	"distsim/internal/text/english"
 )
 
 // Doubts lists what the flags have named, although it was not tested. pattern is the value of --run.
@@ -42,7 +42,7 @@ func someOf(names []string) string {
 	if len(names) == 1 {
 		return names[0]
 	}
-	return names[0] + " and " + phrase.Count(len(names)-1, "more test", "more tests")
+	return names[0] + " and " + english.Plural(len(names)-1, "more test")
 }
 
 var patternWord = lazyregexp.New(`[\pL\pN_]+`)

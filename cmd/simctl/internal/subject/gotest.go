@@ -19,6 +19,7 @@ import (
 	"distsim/internal/hunt"
 	"distsim/internal/hunt/remote"
 	"distsim/internal/lazyregexp"
+	"distsim/internal/text/english"
 	"distsim/internal/text/shell"
 	"distsim/scenarios"
 )
@@ -160,14 +161,10 @@ func (e *Env) startOther(ctx context.Context, dir string, env []string, test str
 }
 
 func onlyTests(names []string) string {
-	const most = 5
-	switch {
-	case len(names) == 0:
+	if len(names) == 0 {
 		return ""
-	case len(names) > most:
-		return fmt.Sprintf(", only %s and %d more", strings.Join(names[:most], ", "), len(names)-most)
 	}
-	return ", only " + strings.Join(names, ", ")
+	return ", only " + english.Some(names, 5)
 }
 
 // packageAbove is the folder whose go test has written a plan: the one that holds testdata/sim;

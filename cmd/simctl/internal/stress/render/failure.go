@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"distsim/cmd/simctl/internal/stress"
+	"distsim/internal/text/english"
 	"distsim/internal/text/escape"
 )
 
@@ -36,9 +37,9 @@ func showInterleaving(out io.Writer, steps []stress.Step) {
 	from := map[int64]string{} // in the latest row of each goroutine
 	for _, s := range steps {
 		if s.Folded {
-			fmt.Fprintf(table, "\t\t\t… %s like those shown\n", amount(s.Omitted, "step"))
+			fmt.Fprintf(table, "\t\t\t… %s like those shown\n", english.Amount(s.Omitted, "step"))
 		} else if s.Omitted > 0 {
-			fmt.Fprintf(table, "\t\t\t… %s\n", amount(s.Omitted, "step"))
+			fmt.Fprintf(table, "\t\t\t… %s\n", english.Amount(s.Omitted, "step"))
 		}
 		if s.From != "" && (s.Stall || s.From != from[s.Goroutine]) {
 			s.Action += " (from " + path.Base(s.From) + ")"
@@ -56,7 +57,7 @@ func showInterleaving(out io.Writer, steps []stress.Step) {
 
 func showFailure(out io.Writer, t *stress.TestReport, f *stress.Failure) {
 	e := &f.Example
-	fmt.Fprintf(out, "\n%s: %s in %d of %s: %s\n", cmp.Or(f.Subtest, t.Name), f.Kind, f.Count, amount(t.Runs, "seed"), someSeeds(f))
+	fmt.Fprintf(out, "\n%s: %s in %d of %s: %s\n", cmp.Or(f.Subtest, t.Name), f.Kind, f.Count, english.Amount(t.Runs, "seed"), someSeeds(f))
 	fmt.Fprintf(out, "  %s\n", escape.Line(f.Summary))
 	for _, m := range f.OtherMessages {
 		fmt.Fprintf(out, "  seed %d has another message: %s\n", m.Seed, escape.Line(m.Summary))
@@ -101,7 +102,7 @@ func showAlike(out io.Writer, f *stress.Failure) {
 	if len(f.Alike) > shownAlike {
 		names += ", …; -v lists all"
 	}
-	fmt.Fprintf(out, "  the same cause in %s: %s\n", amount(len(f.Alike), "more test"), names)
+	fmt.Fprintf(out, "  the same cause in %s: %s\n", english.Amount(len(f.Alike), "more test"), names)
 }
 
 func someSeeds(f *stress.Failure) string {
@@ -170,7 +171,7 @@ func showIndented(out io.Writer, title string, lines []string, most int) {
 		case i < most/2 || i >= most/2+omitted:
 			fmt.Fprintf(out, "%s\n", strings.TrimRight("    "+escape.Line(strings.ReplaceAll(line, "\t", "    ")), " "))
 		case i == most/2:
-			fmt.Fprintf(out, "    … %s, which the replay prints\n", amount(omitted, "more line"))
+			fmt.Fprintf(out, "    … %s, which the replay prints\n", english.Amount(omitted, "more line"))
 		}
 	}
 }

@@ -10,8 +10,8 @@ import (
 	"strings"
 
 	"distsim/cmd/simctl/internal/stress"
+	"distsim/internal/text/english"
 	"distsim/internal/text/escape"
-	"distsim/internal/text/phrase"
 )
 
 const shownSkipped = 8
@@ -65,15 +65,15 @@ func Counts(rep *stress.Report) string {
 	} {
 		switch n := counts[c[0]]; {
 		case n > 0 && parts == nil:
-			parts = append(parts, fmt.Sprintf("%d of %s %s", n, amount(len(rep.Tests), "test"), c[1]))
+			parts = append(parts, fmt.Sprintf("%d of %s %s", n, english.Amount(len(rep.Tests), "test"), c[1]))
 		case n > 0:
 			parts = append(parts, fmt.Sprintf("%d %s", n, c[1]))
 		}
 	}
 	if n := len(toleratedIn(rep.Tests)); n > 0 {
-		parts = append(parts, amount(n, "tolerated problem"))
+		parts = append(parts, english.Amount(n, "tolerated problem"))
 	}
-	return fmt.Sprintf("%s (%s)", cmp.Or(strings.Join(parts, ", "), "no test ran"), amount(rep.Runs, "run"))
+	return fmt.Sprintf("%s (%s)", cmp.Or(strings.Join(parts, ", "), "no test ran"), english.Amount(rep.Runs, "run"))
 }
 
 // ownPart returns what a test has shown apart from its subtests, or nil.
@@ -111,7 +111,7 @@ func showTest(out io.Writer, t *stress.TestReport, verbose bool) {
 		}
 	default:
 		if verbose || t.Unset != nil || t.Reason != "" {
-			fmt.Fprintf(out, "\n%s: %s (%s)\n", t.Name, strings.ReplaceAll(t.Result, "_", " "), cmp.Or(t.Reason, amount(t.Runs, "seed")))
+			fmt.Fprintf(out, "\n%s: %s (%s)\n", t.Name, strings.ReplaceAll(t.Result, "_", " "), cmp.Or(t.Reason, english.Amount(t.Runs, "seed")))
 		}
 		if t.Unset != nil {
 			fmt.Fprintf(out, "  it reads variables that it does not get; to pass them, add --env %s\n", escape.Line(strings.Join(t.Unset, " --env ")))
@@ -125,7 +125,7 @@ func showTest(out io.Writer, t *stress.TestReport, verbose bool) {
 // failingSeeds is "every seed" or "2 of 4 seeds".
 func failingSeeds(t *stress.TestReport) string {
 	if t.Failed < t.Runs && t.Failures[0].Computing != "" {
-		return fmt.Sprintf("%d of %s", t.Failed, amount(t.Runs, "seed"))
+		return fmt.Sprintf("%d of %s", t.Failed, english.Amount(t.Runs, "seed"))
 	}
 	return "every seed"
 }
@@ -160,16 +160,8 @@ func showIdle(out io.Writer, rep *stress.Report) {
 	for _, note := range slices.Sorted(maps.Keys(tests)) {
 		who := tests[note][0]
 		if n := len(tests[note]) - 1; n > 0 {
-			who += " and " + amount(n, "more test")
+			who += " and " + english.Amount(n, "more test")
 		}
 		fmt.Fprintf(out, "note: %s: %s\n", who, escape.Line(note))
 	}
-}
-
-// amount is "1 seed" or "5,000 seeds".
-func amount[N int | uint64](n N, noun string) string {
-	if n != 1 {
-		noun += "s"
-	}
-	return phrase.Thousands(n) + " " + noun
 }

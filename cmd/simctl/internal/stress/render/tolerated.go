@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"distsim/cmd/simctl/internal/stress"
+	"distsim/internal/text/english"
 	"distsim/internal/text/escape"
 )
 
@@ -40,9 +41,9 @@ func Tolerated(out io.Writer, tests ...stress.TestReport) {
 	}
 	fmt.Fprintln(out)
 	for _, w := range all {
-		where := fmt.Sprintf("in %d of %s of %s", w.Count, amount(w.test.Runs, "seed"), w.test.Name)
+		where := fmt.Sprintf("in %d of %s of %s", w.Count, english.Amount(w.test.Runs, "seed"), w.test.Name)
 		if w.others > 0 {
-			where += ", and in " + amount(w.others, "more test")
+			where += ", and in " + english.Amount(w.others, "more test")
 		}
 		fmt.Fprintf(out, "note: %s\n  %s\n  replay: %s\n", escape.Line(w.Summary), where, w.Replay)
 	}
