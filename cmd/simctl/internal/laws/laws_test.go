@@ -508,7 +508,7 @@ func shrinks(t *testing.T, buggy, correct hunt.Test, failed *run.Result, name st
 		Options: triage.Options{Property: cause.Lead(failed, name).Findings[0].Property, Search: search},
 		Cause:   name, Stop: never,
 		AroundSearch:  func(shrink analysis.Search) (*triage.Failure, error) { return shrink(search) },
-		AroundRanking: func(*triage.Failure, analysis.Rank) *causes.Unusual { return nil },
+		AroundRanking: func(analysis.Rank) *causes.Unusual { return nil },
 	})
 	if err != nil {
 		t.Fatal(err)
