@@ -91,6 +91,3 @@ const (
 
 // Find looks a scenario up by name.
 func Find(all []*Scenario, name string) (*Scenario, bool) { return engine.Find(all, name) }
-
-// Plural returns a number with its noun, such as "1 seed" or "2 seeds".
-func Plural[N int | uint64](n N, thing string) string { return engine.Plural(n, thing) }

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"distsim/internal/dev/testlevel"
+	"distsim/internal/hunt/engine"
 )
 
 // allocated runs work, and returns the allocations and bytes for each of its units. Unlike times, these do not depend
@@ -23,7 +24,7 @@ func TestAllocationsOfHuntsAndEnumerations(t *testing.T) {
 	hunt := func(name string) func() uint64 {
 		return func() uint64 {
 			const seeds = 200
-			h := Hunt{Scenario: named(name), From: 1, To: seeds, Workers: 1}
+			h := engine.Hunt{Scenario: named(name), From: 1, To: seeds, Workers: 1}
 			r, err := h.Run(t.Context())
 			if err != nil || r.Ran != seeds {
 				t.Fatalf("%+v, %v", r, err)

@@ -8,7 +8,7 @@ import (
 	"distsim/cmd/simctl/internal/subject"
 	"distsim/internal/files"
 	"distsim/internal/hunt/engine"
-	"distsim/internal/text/phrase"
+	"distsim/internal/text/english"
 	"distsim/scenarios"
 )
 
@@ -78,11 +78,11 @@ func casesVerdict(r *engine.CasesReport) verdict {
 		f := &r.Families[i]
 		all, failing = all+uint64(f.Cases), failing+uint64(f.Violated+f.Stalled)
 	}
-	cases := amount(all, "case") + " of " + amount(len(r.Families), "configuration")
+	cases := english.Amount(all, "case") + " of " + english.Amount(len(r.Families), "configuration")
 	if failing == 0 {
 		return verdict{exit: r.Exit(), missing: true, reason: "no violations in " + cases}
 	}
-	return verdict{exit: r.Exit(), expected: true, reason: "violations in " + phrase.Thousands(failing) + " of " + cases}
+	return verdict{exit: r.Exit(), expected: true, reason: "violations in " + english.Thousands(failing) + " of " + cases}
 }
 
 func familyCells(f *engine.FamilyCases) []any {
@@ -117,7 +117,7 @@ func (a *app) showBroken(r *engine.CasesReport) {
 	for i := range r.Families {
 		f := &r.Families[i]
 		for _, p := range f.Properties {
-			a.out.printf("\n%s: %s is violated in %s\n  %s\n  smallest case: %s\n", f.Name(), p.Property, amount(p.Cases, "case"), p.Detail, p.First)
+			a.out.printf("\n%s: %s is violated in %s\n  %s\n  smallest case: %s\n", f.Name(), p.Property, english.Amount(p.Cases, "case"), p.Detail, p.First)
 		}
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"distsim/cmd/simfleet/internal/broker"
 	"distsim/cmd/simfleet/internal/work"
 	"distsim/internal/hunt/engine"
+	"distsim/internal/text/english"
 	"distsim/internal/text/escape"
 	"distsim/scenarios"
 )
@@ -174,7 +175,7 @@ func (f *fleet) watch(hunt *engine.Hunt, h *work.Hunt, lanes int, lease time.Dur
 			err = context.Cause(ctx)
 		}
 		if h.State != work.Done {
-			f.Note(fmt.Sprintf("the server has %s of this hunt; resume with: %s", scenarios.Plural(h.Ran, "seed"), f.resumeCommand(h)))
+			f.Note(fmt.Sprintf("the server has %s of this hunt; resume with: %s", english.Plural(h.Ran, "seed"), f.resumeCommand(h)))
 		}
 		return err
 	}

@@ -7,6 +7,7 @@ import (
 
 	"distsim/internal/plan/recovery"
 	"distsim/internal/plan/settings"
+	"distsim/internal/text/english"
 	"distsim/sim"
 )
 
@@ -83,7 +84,7 @@ func (c *Checker) checkCapacity() bool {
 	violation := func() sim.Violation {
 		v := sim.Violation{Nodes: b.Callers(), Headline: "the service does not regain its capacity"}
 		v.Detail = fmt.Sprintf("%s, concurrent calls get at most %s to %v; without faults they get %d",
-			c.blame(&v, span{c.comparedAt, c.World.Now()}), plural(most, "connection"), b.Backends()[0], b.Width)
+			c.blame(&v, span{c.comparedAt, c.World.Now()}), english.Plural(most, "connection"), b.Backends()[0], b.Width)
 		v.Evidence.Fact, v.Evidence.Symptom = "fewer connections at once", "fewer connections at once"
 		return v
 	}

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"distsim/internal/child"
+	"distsim/internal/golist"
 	"distsim/internal/guests"
 	"distsim/internal/guests/cover"
 	"distsim/internal/guests/hostfile"
@@ -29,13 +30,12 @@ type Target struct {
 	Atomics bool // stalls can fall before the atomic operations of all packages but the standard ones
 	Leaks   bool // see hooks.Leaks
 
-	Overlay   string // see suite.Target; not with Counters
-	State     string // a rewrite.State as JSON, which the program reports; not with Overlay or Counters
+	Overlay   string // see suite.Target; not with Report
+	State     string // a rewrite.State as JSON, which the program reports; not with Overlay or Report
 	LinkFlags string // as -ldflags takes them
 
-	Unoptimized bool // with DWARF: the program's own packages keep their variables, and are still inlined
-	Counters    bool // for coverage, in the packages of Report, or else in the program's own
-	Report      *cover.Report
+	Unoptimized bool          // with DWARF: the program's own packages keep their variables, and are still inlined
+	Report      *cover.Report // adds coverage counters to its packages; may be nil
 }
 
 // An Executable is a guest. It stays open until this process ends.
@@ -46,8 +46,8 @@ type Executable struct {
 
 	OldSDK bool // it has an Antithesis SDK that needs cgo, which is therefore disabled
 
-	Coverage *cover.Program   // with Counters
-	Packages []guests.Package // with Counters or DWARF
+	Coverage *cover.Program   // with Report
+	Packages []guests.Package // with Report or DWARF
 }
 
 var built sync.Map // Target → func() (*Executable, error)
@@ -106,9 +106,9 @@ func (t Target) build() (*Executable, error) {
 	if err == nil {
 		err = job.compile()
 	}
-	if err == nil && t.Counters {
+	if err == nil && t.Report != nil {
 		plain := t
-		plain.Counters, plain.Report = false, nil
+		plain.Report = nil
 		err = job.keepInlining(plain)
 	}
 	if err != nil {
@@ -132,6 +132,15 @@ type job struct {
 }
 
 func (j *job) run(args ...string) ([]byte, error) { return j.tools.run(j.Dir, j.env, args...) }
+
+// dependencies lists some fields of the target and of all packages that it uses. The target is last.
+func (j *job) dependencies(env []string, fields string, flags ...string) ([]golist.Package, error) {
+	run := golist.Go(func(args ...string) (string, error) {
+		out, err := j.tools.run(j.Dir, env, args...)
+		return string(out), err
+	})
+	return run.List(fields, append(flags, "-deps", "-buildvcs=false", "-tags", j.tags(), j.Package)...)
+}
 
 // fetch makes the job's folder a module that requires a package. Unlike go install, this accepts modules
 // with replace directives.
@@ -223,7 +232,7 @@ func (j *job) open() (*Executable, error) {
 	}
 	digest := fmt.Sprintf("%016x%016x", sum, info.Size())
 	exe := &Executable{File: f, Digest: digest, Emulator: j.tools.emulator(), OldSDK: j.oldSDK, Packages: j.packages}
-	if j.Counters {
+	if j.Report != nil {
 		exe.Coverage = &cover.Program{Report: j.Report}
 	}
 	return exe, nil

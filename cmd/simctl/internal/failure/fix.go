@@ -14,7 +14,7 @@ import (
 	"distsim/internal/report/certify"
 	"distsim/internal/report/triage"
 	"distsim/internal/shrink/reduce"
-	"distsim/internal/text/phrase"
+	"distsim/internal/text/english"
 )
 
 // A Fix is the evidence on whether a change has fixed the failure of a plan.
@@ -113,7 +113,7 @@ func estimating(p *subject.Plan, progress FixProgress) func(n, of int) {
 		}
 		noted = true
 		progress.Stop() // clears its line, until its next tick
-		p.Env.Notef("checking takes about %v for about %s; --for or Ctrl-C ends it early", analysis.About(pace.Time(of)), phrase.Count(of, "run", "runs"))
+		p.Env.Notef("checking takes about %v for about %s; --for or Ctrl-C ends it early", analysis.About(pace.Time(of)), english.Plural(of, "run"))
 	}
 }
 
@@ -131,7 +131,7 @@ func expected(file *subject.Plan) (string, error) {
 
 // measure records in a plan how it fails on the old version of its test. A property of "" is whichever it violates.
 func measure(ctx context.Context, file *subject.Plan, v *subject.Version, property string, stop func() bool) (string, error) {
-	plan, pinned := cause.Unpinned(file.Plan) // another version seldom has the pinned schedule, and an older distsim cannot run it
+	plan, pinned := cause.Unpinned(file.Plan) // another version seldom has the pinned schedule
 	old, failed, err := v.Try(ctx, plan)
 	if err != nil {
 		return "", err

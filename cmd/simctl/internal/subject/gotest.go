@@ -13,14 +13,13 @@ import (
 
 	"distsim/cmd/internal/projects"
 	"distsim/cmd/simctl/internal/revision"
-	"distsim/faults"
 	"distsim/internal/child"
 	"distsim/internal/delve"
+	"distsim/internal/golist"
 	"distsim/internal/hunt"
 	"distsim/internal/hunt/remote"
 	"distsim/internal/lazyregexp"
-	"distsim/internal/run"
-	"distsim/internal/self"
+	"distsim/internal/text/english"
 	"distsim/internal/text/shell"
 	"distsim/scenarios"
 )
@@ -72,17 +71,13 @@ func (k *goTest) start(ctx context.Context) (err error) {
 	e := k.s.Env
 	k.setNames()
 	e.Notef("building and starting %s of %s", k.test, k.path)
-	env, err := k.probesEnv(ctx)
-	if err != nil {
-		return err
-	}
 	if k.s.needs&Fleet != 0 {
 		if k.sources, err = k.digest(ctx); err != nil {
 			return err
 		}
 		e.fleetTest = k
 	}
-	host, err := remote.StartWith(ctx, env, k.from, k.pkg, k.test)
+	host, err := remote.Start(ctx, k.from, k.pkg, k.test)
 	if err != nil {
 		return err
 	}
@@ -150,33 +145,26 @@ func (e *Env) startOther(ctx context.Context, dir string, env []string, test str
 	if tests := hunt.TestsIn(dir); !slices.Contains(tests, top) {
 		return nil, fmt.Errorf("that version of the package has no test %s%s%s", top, onlyTests(tests), repairIt)
 	}
-	path, err := child.Go(ctx, dir, env, "list", "-find", "-e", "-f", "{{.ImportPath}}", ".")
+	pkg, err := golist.In(ctx, dir, env...).First("ImportPath", "-find", "-e", ".")
 	if err != nil {
 		return nil, fmt.Errorf("go cannot read that version: %w%s", err, repairIt)
 	}
-	if found, err := child.Go(ctx, dir, env, "list", "-find", "-e", "-f", "{{if .GoFiles}}{{.Name}}{{end}}", self.Prefix+"sim/simtest", self.Prefix+"internal/hunt/remote"); err == nil && found == "simtest" {
-		return nil, fmt.Errorf("that version uses a distsim that is too old to run plans for simctl%s", repairIt)
+	host, err := remote.StartWith(ctx, env, dir, pkg.ImportPath, test)
+	if other, ok := errors.AsType[*remote.VersionError](err); ok {
+		return nil, fmt.Errorf("in that version, %s%s", other.Problem(), matchIt)
 	}
-	host, err := remote.StartWith(ctx, env, dir, path, test)
 	if err != nil {
 		return nil, fmt.Errorf("in that version, %w%s", err, repairIt)
 	}
 	e.hosts = append(e.hosts, host)
-	return &scenarios.Scenario{Name: TestPrefix + path + "." + test, Budget: e.Budget, Elsewhere: func(plan faults.Plan, o run.Options) (*run.Result, error) {
-		plan.Expect = nil // an older distsim may not know all its keys
-		return host.Run(plan, o)
-	}}, nil
+	return &scenarios.Scenario{Name: TestPrefix + pkg.ImportPath + "." + test, Budget: e.Budget, Elsewhere: host.Run}, nil
 }
 
 func onlyTests(names []string) string {
-	const most = 5
-	switch {
-	case len(names) == 0:
+	if len(names) == 0 {
 		return ""
-	case len(names) > most:
-		return fmt.Sprintf(", only %s and %d more", strings.Join(names[:most], ", "), len(names)-most)
 	}
-	return ", only " + strings.Join(names, ", ")
+	return ", only " + english.Some(names, 5)
 }
 
 // packageAbove is the folder whose go test has written a plan: the one that holds testdata/sim;
@@ -203,15 +191,14 @@ type goPackage struct{ path, dir string }
 
 // findPackage asks go about a package, as it is named from a folder.
 func findPackage(ctx context.Context, dir, pkg string) (goPackage, error) {
-	out, err := child.Go(ctx, dir, nil, "list", "-find", "-f", "{{.ImportPath}} {{.Dir}}", pkg)
+	found, err := golist.In(ctx, dir).First("ImportPath,Dir", "-find", pkg)
 	switch failed, ran := errors.AsType[*child.Error](err); {
 	case ran && strings.Contains(failed.Message, ".go:"):
 		return goPackage{}, fmt.Errorf("go cannot read package %s:\n  %s", pkg, failed.Message)
 	case ran:
 		return goPackage{}, fmt.Errorf("go finds no package %s from here; run simctl in its module\n  %s", pkg, failed.Message)
 	}
-	path, folder, _ := strings.Cut(out, " ")
-	return goPackage{path, folder}, err
+	return goPackage{found.ImportPath, found.Dir}, err
 }
 
 func (k *goTest) HuntArgs(set scenarios.Values, _ bool) (command, parameters []string) {

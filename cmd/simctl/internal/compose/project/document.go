@@ -94,8 +94,6 @@ func (p parser) parse(text []byte) ([]*yaml.Node, error) {
 	}
 }
 
-
-
 func (p parser) syntaxError(err error, text []byte) error {
 	var syntax *yaml.LoadError
 	if !errors.As(err, &syntax) {
