@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	_ "embed"
 	"fmt"
 	"io/fs"
 	"os"
@@ -40,12 +41,18 @@ func merge(root string) (*variants.Merger, []*bug, error) {
 	return m, bugs, err
 }
 
+// inSimtest gives the worker the runner of a go test, which package simtest does not export.
+//
+//go:embed simtest.go.txt
+var inSimtest []byte
+
 // buildWorker builds the worker over the merged sources, in dir, and returns its path.
 func buildWorker(ctx context.Context, root, dir string, m *variants.Merger) (string, error) {
 	sources, err := m.Files()
 	if err != nil {
 		return "", err
 	}
+	sources["sim/simtest/explaineval.go"] = inSimtest
 	overlay, err := files.WriteOverlay(root, dir, sources)
 	if err != nil {
 		return "", err

@@ -25,7 +25,7 @@ var (
 	deterministic = []string{
 		"sim", "nodes", "faults", "internal/kernel", "internal/plan", "internal/guests/network", "internal/guests/disk",
 		"internal/describe/transcript", "internal/describe/compare", "internal/describe/portable", "internal/text/phrase",
-		"internal/shrink",
+		"internal/text/english", "internal/shrink",
 	}
 	outside = []string{
 		"sim/simtest", "sim/guest", "internal/shrink/reduce", "internal/shrink/minimize",

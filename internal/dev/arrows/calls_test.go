@@ -19,7 +19,7 @@ import (
 // steps are the functions that shrink, explain and certify, by package. Other packages import these
 // for their types, so the rule is about uses of the functions and not about imports.
 var steps = map[string][]string{
-	"distsim/internal/shrink":         {"Shrink", "Search"},
+	"distsim/internal/shrink":         {"Search"},
 	"distsim/internal/shrink/reduce":  {"Reduce"},
 	"distsim/internal/explain/causes": {"Explain"},
 	"distsim/internal/report/certify": {"Measure", "MeasureFutures", "Check"},

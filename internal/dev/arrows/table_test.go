@@ -45,6 +45,9 @@ const (
 // Single packages of internal.
 const (
 	advice     = internal + "advice"
+	atomicFile = internal + "atomicfile"
+	goList     = internal + "golist"
+	english    = internal + "text/english"
 	child      = internal + "child"
 	evidence   = internal + "evidence"
 	files      = internal + "files"
@@ -89,7 +92,7 @@ func Design() Rules {
 
 // belowStages is what every stage may import.
 func belowStages() []string {
-	return []string{"std", own + "sim", history, kernel, guests, text, resources, advice, child, evidence, lazyRegexp, semantics}
+	return []string{"std", own + "sim", history, kernel, guests, text, resources, advice, atomicFile, child, goList, evidence, lazyRegexp, semantics}
 }
 
 // stageArrows lets each stage import itself and the stages before it. Package faults is the public part of the stage
@@ -110,13 +113,13 @@ func stageArrows() (arrows []Arrow) {
 		arrows = append(arrows, Arrow{stage[0], allowed, "a stage imports only the stages before it, and knows no protocol"})
 	}
 	return append(arrows,
-		Arrow{planFile, append(belowStages(), own+"faults", yaml),
+		Arrow{planFile, append(belowStages(), own+"faults", plan, yaml),
 			"only the codec sees YAML"},
 		Arrow{faultKind, []string{"std"},
 			"checkers and readers of traces ask it too, and know no faults"},
 		Arrow{safety, []string{"std", text},
 			"the invariants of nodes import it"},
-		Arrow{internal + "check/raftmirror", append(belowStages(), own+"nodes/raft/invariant", own+"nodes/raft/members"),
+		Arrow{internal + "check/raftmirror", append(belowStages(), plan, own+"nodes/raft/invariant", own+"nodes/raft/members"),
 			"handlers, guests and course labs get the same invariants"},
 	)
 }
@@ -163,10 +166,14 @@ func internalArrows() []Arrow {
 			"package sim imports it"},
 		{resources, []string{"std", resources, evidence},
 			"it bounds time and memory, and knows nothing of runs"},
-		{files, []string{"std", child, text, own + "faults", planFile},
-			"a file knows nothing of what runs"},
-		{internal + "sources", []string{"std", child, text},
+		{atomicFile, []string{"std", child},
+			"every layer writes files"},
+		{goList, []string{"std", child},
 			"it only asks the go command"},
+		{files, []string{"std", atomicFile, child, text, own + "faults", planFile},
+			"a file knows nothing of what runs"},
+		{internal + "sources", []string{"std", child, goList, text},
+			"it only finds folders"},
 		{internal + "delve", append(belowStages(), describe, run, explain),
 			"go test and simctl debug a run alike"},
 		{internal + "recording", []string{"std", internal + "describe/story"},
@@ -200,7 +207,7 @@ func guestArrows() []Arrow {
 			"it records what is done to real processes, whatever that means"},
 		{rootfs, []string{"std"},
 			"every tracer imports it"},
-		{oci, []string{"std", internal + "guests/container", rootfs, child, text, registry, "github.com/gofrs/flock"},
+		{oci, []string{"std", internal + "guests/container", rootfs, atomicFile, child, text, registry, "github.com/gofrs/flock"},
 			"it knows images, and no simulation"},
 	}
 }
@@ -209,7 +216,7 @@ func nodesArrows() []Arrow {
 	const shared = "what checks a protocol shares its rules with the checkers of histories"
 	invariants := []string{"std", own + "sim", history, own + "nodes/...", safety}
 	return []Arrow{
-		{own + "nodes/...", []string{"std", own + "sim", history, own + "nodes/..."},
+		{own + "nodes/...", []string{"std", own + "sim", history, english, own + "nodes/..."},
 			"a system under test must not know how it is tested"},
 		{own + "nodes/lock/invariant", invariants, shared},
 		{own + "nodes/snowflake/invariant", invariants, shared},
