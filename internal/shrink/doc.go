@@ -6,6 +6,12 @@
 // The same input gives the same result. The result is a local minimum, and it is only as good as the identities that keep
 // the rest of a run as it was when one fault is removed.
 //
+// This folder is the whole stage of shrinking. This package only edits plans; the others are:
+//
+//   - reduce: runs the candidates, has the passes that need the records of a run, and decides the order of all passes
+//   - minimize: edits the schedule of a run step by step, if removing faults is not enough
+//   - ddmin, reruns: delta debugging of a list, and the budgets of runs with guests
+//
 // Contents: list.go selecting from a list of faults ·
 // milder.go shorter and weaker faults · search.go a search · found.go what it lowers ·
 // searcher.go its budget and its best plan · passes.go how it lowers that, times.go and
