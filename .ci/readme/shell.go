@@ -36,7 +36,7 @@ func (sh shell) run(command string) result {
 	command = strings.Replace(command, " | grep ", " | tee /dev/stderr | grep ", 1)
 	// The folder goes through a variable, so that bash does not split or expand its name.
 	cmd := exec.Command("bash", "-c", strings.ReplaceAll(" "+command, " /tmp/", ` "$PAGE_TMP"/`))
-	cmd.Env = append(os.Environ(), "PAGE_TMP="+sh.tmp, "GOBIN="+sh.bin, "PATH="+sh.bin+string(os.PathListSeparator)+cmp.Or(sh.path, os.Getenv("PATH")))
+	cmd.Env = append(os.Environ(), "PAGE_TMP="+sh.tmp, "DISTSIM_UNTIMED=1", "GOBIN="+sh.bin, "PATH="+sh.bin+string(os.PathListSeparator)+cmp.Or(sh.path, os.Getenv("PATH")))
 	var stderr strings.Builder
 	cmd.Stderr = &stderr
 	start := time.Now()

@@ -27,7 +27,7 @@ func (t *attempt) phases() {
 	ok := t.phase("chaos", func() bool { return t.faultPhase() && t.awaitDowntime() })
 	ok = ok && !t.historyViolates(t.opt.Shortcuts.Until)
 	if ok && t.asksForProgress() {
-		ok = t.phase("core", func() bool { return t.core() && t.awaitDowntime() })
+		ok = t.phase("core", func() bool { return t.core() && t.awaitDowntime() }) && t.opt.Shortcuts.Until != faults.ProgressProperty
 	}
 	if ok {
 		t.installed.HealAll()

@@ -11,7 +11,7 @@ import (
 // Shortcuts are what a search leaves out of its runs, because its failure does not need it. The zero value is none.
 type Shortcuts struct {
 	FirstViolation bool          // the audit does not go on past a violation
-	Until          string        // the run ends once this property is certain to be violated
+	Until          string        // the run ends once this property is certain to be violated, or for progress, decided
 	NoProof        bool          // a run that stalls ends there, without the search for a lasso
 	Hang           time.Duration // if positive, it bounds the CPU time of a step of any guest
 

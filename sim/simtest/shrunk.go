@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"os"
 	"path/filepath"
 	"runtime"
 	"strings"
@@ -28,8 +29,9 @@ import (
 
 const (
 	defaultShrink    = 3 * time.Second
-	recordsPerSecond = 1_000_000 // that a processor simulates, about: what SIM_SHRINK counts, so that results do not depend on the machine
-	parallelShare    = 8         // of the budget, as many seeds of a batch may fail
+	defaultTime      = 10 * time.Second // from a failure of handlers to its report
+	recordsPerSecond = 1_000_000        // that a processor simulates, about: what SIM_SHRINK counts, so that results do not depend on the machine
+	parallelShare    = 8                // of the budget, as many seeds of a batch may fail
 )
 
 // small is what shrinking and explaining have made of a failed run.
@@ -167,6 +169,9 @@ func (r *runner) steps(t testing.TB, o *Outcome, budget time.Duration, isShrunk 
 			Property: o.Findings[0].Property, Search: search, ExplainBudget: later,
 			Explain: true, TextOnly: true, NoRates: true, Rank: true, Certify: true,
 		},
+		Time:          timeFor(o.Result, budget),
+		Patient:       os.Getenv("SIM_SHRINK") == "",
+		RankFirst:     !o.Result.Guests.Any(),
 		Stop:          func() bool { return late() },
 		SearchStopped: whyStopped,
 		LaterStopped:  whyStopped,
@@ -187,6 +192,17 @@ func (r *runner) steps(t testing.TB, o *Outcome, budget time.Duration, isShrunk 
 			return unusual
 		},
 	}
+}
+
+// timeFor is the CPU time that the analysis of a failed run may take; 0: any. One run of guests may take longer than a default.
+func timeFor(failed *run.Result, budget time.Duration) time.Duration {
+	switch {
+	case failed.Guests.Any() || os.Getenv("DISTSIM_UNTIMED") != "":
+		return 0
+	case os.Getenv("SIM_SHRINK") == "":
+		return defaultTime
+	}
+	return budget
 }
 
 // deadline reports when a step must end: for Ctrl-C, or in time for go test's timeout.

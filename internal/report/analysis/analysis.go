@@ -21,6 +21,11 @@ type Options struct {
 	// These are as for triage. Search.Stop must not be nil, and ends the search and the ranking.
 	triage.Options
 
+	// Time is the CPU time for all steps together; 0: any. It only ends them early, and changes no order.
+	// With Patient, a search goes on beyond its share while it has too many faults for an outline.
+	Time    time.Duration
+	Patient bool
+
 	Stop          func() bool   // ends the explanation and the baseline; must not be nil
 	SearchStopped func() string // why Search.Stop would have ended the search, for its note; may be nil
 	LaterStopped  func() string // likewise for Stop and the later steps
@@ -48,6 +53,8 @@ type Options struct {
 	// Neither may be nil.
 	AroundSearch  func(search Search) (*triage.Failure, error)
 	AroundRanking func(rank Rank) *causes.Unusual
+
+	late func() bool // reports whether the share of Time is over
 }
 
 // Search shrinks the failed run within some bounds.
@@ -78,10 +85,13 @@ func Run(s reduce.Subject, failed *run.Result, o Options) (*Result, error) {
 		s, failed = cause.Leading(s, o.Cause), cause.Lead(failed, o.Cause)
 	}
 	r := &Result{}
+	mostOver := o.after(failed, o.Time-o.Time/10) // the rest is for the page
 	found, err := r.search(s, failed, o)
 	if err != nil {
 		return nil, err
 	}
+	ownOver := o.after(failed, max(o.Time/3, time.Second))
+	o = o.until(func() bool { return mostOver() && ownOver() })
 	plan := failed.Plan
 	if r.Replaced {
 		plan = found.Plan
@@ -126,7 +136,9 @@ func Run(s reduce.Subject, failed *run.Result, o Options) (*Result, error) {
 			return nil, err
 		}
 		r.Plan = certified.Plan
-		r.Unfinished.Baseline(later.guard.Reason())
+		r.Unfinished.Baseline(cmp.Or(later.guard.Reason(), o.whyLate()))
+	} else if certifyLast {
+		r.Unfinished.Baseline(o.whyLate())
 	}
 	r.noteUnfinished(cutShort, overrun, o)
 	return r, nil
@@ -141,9 +153,11 @@ func (r *Result) search(s reduce.Subject, failed *run.Result, o Options) (shrink
 		s, failed = cause.Only(s, failed, o.Property, o.Cause)
 	}
 	var search step
+	o = o.until(o.after(failed, o.Time/2))
 	small, err := o.AroundSearch(func(bounds reduce.Options) (*triage.Failure, error) {
 		search = begin(failed, grace(bounds.Budget))
-		bounds.Stop = search.stop(bounds.Stop)
+		own := bounds.Stop
+		bounds.Hurry, bounds.Stop = o.late, search.stop(func() bool { return own() || !o.Patient && o.late() })
 		return triage.Run(search.subject(s), failed, triage.Options{Property: o.Property, Search: bounds, Minimize: true})
 	})
 	if err != nil {

@@ -60,3 +60,33 @@ func TestASearchOfSchedulesEarnsTheTimeForItsRecords(t *testing.T) {
 		t.Errorf("got %v and the reason %q, want the search to go on", err, s.guard.Reason())
 	}
 }
+
+func TestTimeEndsASearchOnlyIfItIsNotPatient(t *testing.T) {
+	s, _ := scenarios.Find(scenarios.All(), "raft-joint-naive")
+	const testable = 8
+	var failed *scenarios.Run
+	for seed := uint64(1); failed == nil || !failed.Result.Verdict().Broken() || len(failed.Result.Plan.Faults) <= testable; seed++ {
+		var err error
+		if failed, err = s.Run(faults.Plan{Version: faults.Version, Seed: seed}, scenarios.Options{Drawn: true}); err != nil || seed > 2000 {
+			t.Fatalf("no seed up to %d fails with many faults: %v", seed, err)
+		}
+	}
+	never := func() bool { return false }
+	bounds := reduce.Options{Stop: never}
+	for _, patient := range []bool{false, true} {
+		r, err := Run(s.Subject(), failed.Result, Options{
+			Options: triage.Options{Property: reduce.Broken(failed.Result, nil), Search: bounds},
+			Time:    time.Nanosecond, Patient: patient, Stop: never,
+			AroundSearch: func(search Search) (*triage.Failure, error) { return search(bounds) },
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if n := r.Search.Size().Faults; patient != (n <= testable) {
+			t.Errorf("patient %t: %d faults are left", patient, n)
+		}
+		if !patient && !slices.Contains(r.Unfinished.Notes, "Shrinking was cut short: it has used its share of 1ns.") {
+			t.Errorf("got the notes %q, want one about the time", r.Unfinished.Notes)
+		}
+	}
+}

@@ -48,6 +48,13 @@ func Resume(a evidence.Allowance) *Guard {
 	return resume(a, busyClock(false, time.Now, cputime.Used), liveHeap)
 }
 
+// After returns a function that reports whether this process has been busy for some time from now.
+func After(limit time.Duration, remote bool) (over func() bool) {
+	now := busyClock(remote, time.Now, cputime.Used)
+	end := now().Add(limit)
+	return func() bool { return now().After(end) }
+}
+
 // busyClock advances with the CPU time of this process, so that neither a busy machine nor a suspension ends a search.
 // It is no faster than real time, since other tests may run in parallel. It does not see the CPU time of remote runs,
 // so with those it is at least a quarter as fast as real time.

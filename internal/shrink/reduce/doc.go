@@ -14,8 +14,9 @@
 //
 // Minimize first runs a few seeds without faults. If one has the failure, it shrinks that run, and adds no fault to it.
 //
-// It then looks for a plain plan (plain.go). After Reduce it tries calm runs with a few faults of the same kinds (restage.go),
-// runs that isolate each new leader (elections.go), other seeds with a fault less (roles.go), and random changes of the best plan (randomwalk.go).
+// It then looks for a plain plan (plain.go). If the run has many faults, it first grows a new plan in healthy runs (grow.go).
+// After Reduce it grows again, and tries short runs with a few faults of the same kinds (restage.go),
+// other seeds with a fault less (roles.go), and random changes of the best plan (randomwalk.go).
 // If more than three faults remain, it starts once more from the earliest failure of other seeds (otherseeds.go).
 //
 // Only if that fails does it edit the schedule itself; see internal/shrink/minimize. It does not do so under the faults of a plain

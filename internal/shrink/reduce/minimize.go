@@ -57,7 +57,7 @@ func Minimize(s Subject, failing *run.Result, property string, count FaultCount,
 	if m.fewFaults != nil && m.fewFaults != m.best {
 		f.Unpinned = &m.fewFaults.Found
 	}
-	f.Stopped, f.Another = m.stopped(), m.alike != anomaly
+	f.Stopped, f.Another = m.stopped() || m.hurried && !IsPlain(f.Plan), m.alike != anomaly
 	f.CutShort = f.Stopped || m.starved || !m.converged && (f.Steps > 2*short || f.Steps == stepsBefore)
 	return f, nil
 }
@@ -94,6 +94,7 @@ type minimizer struct {
 	converged bool // some search has ended before its budget
 	starved   bool // the budget was too small for the search of a plain plan
 	patient   bool // candidates get the whole extra time for late work; otherwise only the result does
+	hurried   bool // Options.Hurry has ended the search
 	runs      int
 	best      *failure
 	fewFaults *failure // the simplest that pins no schedule; may be nil
@@ -110,6 +111,13 @@ type failure struct {
 }
 
 func (m *minimizer) stopped() bool { return m.o.Stop != nil && m.o.Stop() }
+
+// hurries reports whether the search should end with a failure: time is short, and an outline can test all its faults.
+func (m *minimizer) hurries(f *shrink.Found) bool {
+	readable := f.Plan.Faults != nil && f.Size().Faults <= testable
+	m.hurried = m.hurried || readable && m.o.Hurry != nil && m.o.Hurry()
+	return m.hurried
+}
 
 func (m *minimizer) longerThan(steps int) bool { return m.best.Steps > steps && !m.stopped() }
 
@@ -147,7 +155,7 @@ func (m *minimizer) simplify(first *failure) {
 		return
 	}
 	scripted := first.run.OutsideModel != nil || first.run.Bounds.Script && len(first.Plan.Faults) > 0
-	m.converged = scripted || m.fewFaults != nil && IsPlain(m.fewFaults.Plan) && !m.o.FewestSteps
+	m.converged = scripted || m.fewFaults != nil && m.hurried || m.fewFaults != nil && IsPlain(m.fewFaults.Plan) && !m.o.FewestSteps
 	if m.converged && m.fewFaults != nil {
 		m.keep(m.fewFaults)
 	}

@@ -70,6 +70,7 @@ func newSimplifier(m *minimizer, failing *run.Result) *simplifier {
 		x.whole = x.brief
 	}
 	x.unit, x.o.Better = plainBudget(m.o.Budget, failing.Work()), nil
+	x.o.Stop = func() bool { return m.stopped() || m.hurries(&x.best) }
 	return x
 }
 
@@ -117,8 +118,8 @@ func (x *simplifier) simplify() (shrink.Found, error) {
 	return f, nil
 }
 
-// search removes what it can, and then looks for the failure in other runs. A run with many faults is restaged
-// first, since removing those one by one costs most and gains least.
+// search removes what it can, and then looks for the failure in other runs. For a run with many faults it first grows
+// a new plan, since removing those one by one costs most and gains least.
 func (x *simplifier) search() {
 	const fewFaults, manyFaults, tooMany = 16, 20, 320
 	x.shorten()
@@ -126,7 +127,7 @@ func (x *simplifier) search() {
 	s, count := newStager(x.best, x.pool(), x.failing.Servers, x.failing.Clients), x.best.Size().Faults
 	s.base.Quotas = x.failing.Plan.Quotas
 	switch {
-	case count > manyFaults && x.restage(s, plainFaults, x.unit/2):
+	case count > manyFaults && x.grow(s, x.unit):
 		x.reduce(x.unit / 3)
 	case count <= manyFaults:
 		x.fewerFaults(x.unit / 4)
@@ -134,7 +135,7 @@ func (x *simplifier) search() {
 	case count <= tooMany:
 		x.reduce(x.unit)
 	}
-	if !IsPlain(x.best.Plan) && (x.restage(s, plainFaults, 5*x.unit/2) || x.restageElections(s, x.unit)) {
+	if !IsPlain(x.best.Plan) && (x.grow(s, 2*x.unit) || x.restage(s, plainFaults, 3*x.unit/2)) {
 		x.reduce(x.unit / 3)
 	}
 	if len(x.best.Plan.Faults) <= plainFaults+1 && x.recast(x.unit/2) {
@@ -189,7 +190,7 @@ func (x *simplifier) shorten() {
 	}
 }
 
-func (x *simplifier) stopped() bool { return x.o.Stop != nil && x.o.Stop() }
+func (x *simplifier) stopped() bool { return x.o.Stop() }
 
 // until returns a function that reports whether some more records are spent.
 func (x *simplifier) until(records uint64) func() bool {

@@ -61,9 +61,9 @@ func (s Subject) BriefFor(failing *run.Result) Subject {
 	whole := s.Run
 	s.Run = func(plan faults.Plan, o run.Options) (*run.Result, error) {
 		if _, repeats := o.Observer.(*values.Reader); !repeats { // that run must have the failing one's hash
-			noProof := o.Shortcuts.NoProof
+			own := o.Shortcuts
 			o.Brief, o.Shortcuts = o.Brief || !failing.WentOn, shortcuts
-			o.Shortcuts.NoProof = noProof
+			o.Shortcuts.NoProof, o.Shortcuts.Until = own.NoProof, own.Until
 		}
 		return whole(plan, o)
 	}

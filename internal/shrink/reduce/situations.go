@@ -1,0 +1,106 @@
+package reduce
+
+import (
+	"slices"
+
+	"distsim/faults"
+	"distsim/internal/kernel/role"
+	"distsim/sim"
+)
+
+// A situation is what a server has just done. It names no node, time or counter, so it can be found again in another run.
+type situation struct {
+	leads, dirty bool // dirty: it has writes that are not durable
+	elected      bool // it has taken the lead in this step
+	event        sim.Kind
+	name, mark   string // of the step's message or timer, and of its last Env.Reached
+}
+
+// A point is a step of a server that has had an effect.
+type point struct {
+	situation
+	at           sim.Time
+	node, leader sim.NodeID // leader is the latest server that has taken the lead; 0: none has
+}
+
+// pointsOf lists those of a trace that has its records.
+func pointsOf(t *sim.Trace) (all []point) {
+	type server struct {
+		leads, unsynced bool
+		syncs           int // in progress
+	}
+	servers, leader := map[sim.NodeID]server{}, sim.NodeID(0)
+	idle := false // the last point is a timer that has done nothing so far
+	records := t.Records()
+	for i := range records {
+		r := &records[i]
+		if !r.Node.IsServer() {
+			continue
+		}
+		s := servers[r.Node]
+		switch r.Kind {
+		case sim.KindBoot, sim.KindTimer, sim.KindDeliver:
+			led := s.leads
+			if i := slices.IndexFunc(r.Fields, func(f sim.Field) bool { return f.Name == "role" }); i >= 0 {
+				s.leads = role.Of(r.Fields[i].Text) == role.Leader
+			}
+			if s.leads && !led {
+				leader = r.Node
+			}
+			if idle {
+				all = all[:len(all)-1]
+			}
+			idle = r.Kind == sim.KindTimer && len(r.Fields) == 0
+			all = append(all, point{situation{leads: s.leads, elected: s.leads && !led, event: r.Kind, name: t.NameOf(&r.Core)}, r.At, r.Node, leader})
+		case sim.KindWrite:
+			s.unsynced = true
+		case sim.KindSync:
+			s.unsynced, s.syncs = false, s.syncs+1
+		case sim.KindSynced:
+			s.syncs = max(s.syncs-1, 0)
+		case sim.KindCrash:
+			s = server{}
+		}
+		servers[r.Node] = s
+		if last := len(all) - 1; last >= 0 && all[last].node == r.Node && all[last].at == r.At && r.Kind != sim.KindCrash {
+			all[last].dirty = s.unsynced || s.syncs > 0
+			idle = idle && (r.Kind == sim.KindTimer || r.Kind == sim.KindDraw)
+			if r.Kind == sim.KindReached {
+				all[last].mark = t.NameOf(&r.Core)
+			}
+		}
+	}
+	return all
+}
+
+// A template is a fault with the point at which it has struck.
+type template struct {
+	faults.Entry
+	point
+	aimed bool // false: of the point, only the node is known
+}
+
+// templateOf finds the last point of a fault's server before the fault.
+func templateOf(e faults.Entry, points []point) template {
+	m := template{Entry: e, point: point{node: victim(e.Fault)}}
+	for _, p := range slices.Backward(points) {
+		if p.at <= e.At && p.node == m.node && e.After.Subject == 0 && e.Moment.Of == 0 {
+			return template{e, p, true}
+		}
+	}
+	return m
+}
+
+// victim is the server that a fault is most about, or 0. That of a partition is on its smallest side.
+func victim(f faults.Fault) (id sim.NodeID) {
+	if p, ok := f.(faults.Partition); ok && len(p.Groups) > 0 {
+		f = faults.Pause{Target: faults.On(slices.MinFunc(p.Groups, func(a, b []sim.NodeID) int { return len(a) - len(b) })...)}
+	}
+	faults.Rename(f, func(x sim.NodeID) sim.NodeID {
+		if id == 0 && x.IsServer() {
+			id = x
+		}
+		return x
+	})
+	return id
+}
