@@ -56,6 +56,6 @@
 //   - Every random decision has an [Identity], which stays the same when you edit the plan of the run.
 //
 // A world runs in one thread, and cannot be copied, only run again. Nodes must not use goroutines, the real clock or
-// global randomness; simlint finds such code. To test a program that does, run it as a guest: see package
+// math/rand; simlint finds such code. To test a program that does, run it as a guest: see package
 // [distsim/sim/guest].
 package sim

@@ -18,6 +18,9 @@ func (e *Env) announce(build func() Node) {
 	var code any = e.node
 	if p, ok := e.node.(*Proc); ok {
 		code = p.fn
+		if e.m.running() != nil {
+			e.w.monitor.Nest()
+		}
 	}
 	if e.w.monitor.Boot(uint32(e.m.id), code, build) {
 		e.monitored, e.detour = e.w.monitor, true

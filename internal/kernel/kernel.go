@@ -19,6 +19,9 @@ type World[Node any] interface {
 	// Draws lists the kinds of random values that handlers and Procs have drawn, sorted.
 	Draws() []string
 
+	// Random fills b with draws of the node whose step or constructor is running. It reports false if there is none, or if that is a guest.
+	Random(b []byte) bool
+
 	// Intercept puts a rule in force, right after the record of its fault.
 	// Once end is called, the rule takes no connection, and what it has held arrives.
 	Intercept(guests.ConnectionRule) (end func())
@@ -92,6 +95,9 @@ type Monitor[Node any] interface {
 
 	// Enter is called before an Env changes the world, on the goroutine that uses the Env.
 	Enter()
+
+	// Nest is called on the goroutine of a Proc, before it starts another Proc.
+	Nest()
 
 	// Worked is called within steps: every 1,024 records, every 65,536 effects, and before a large write.
 	// The amount is that number; such a write counts as 1,024. It is 0 when many held sends need more memory.

@@ -50,7 +50,7 @@ func leaking(number func() uint64) *run.System {
 // leak is a way for the world outside to get into a run.
 type leak struct {
 	number  func() uint64
-	noticed string // what the message has to say; "": the number is the same throughout a process
+	noticed string // what the message has to say; "": the number is the same in all runs of a plan in one process
 }
 
 var (
@@ -131,7 +131,7 @@ func leaks(t *testing.T) map[string]leak {
 			var id [8]byte
 			_, _ = io.ReadFull(rand.Reader, id[:])
 			return binary.LittleEndian.Uint64(id[:])
-		}, varying},
+		}, ""},
 		"memory in use":    {func() uint64 { var m runtime.MemStats; runtime.ReadMemStats(&m); return m.Mallocs }, varying},
 		"shared slice":     {func() uint64 { shared = append(shared, 1); return uint64(len(shared)) }, varying},
 		"closure":          {func() uint64 { captured = min(captured+1, 100); return captured }, left},

@@ -79,6 +79,8 @@ func (m *monitor) Boot(id uint32, node any, build func() sim.Node) bool {
 
 func (m *monitor) Enter() { m.strays.enter() }
 
+func (m *monitor) Nest() { m.pulse.claim(goroutine()) }
+
 // A step is taken for endless once the heap has grown by stepMemory during it, or after stepWork records and effects.
 const (
 	stepMemory = 384 << 20

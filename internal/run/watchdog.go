@@ -32,6 +32,7 @@ type pulse struct {
 	account   guests.Account
 	alarm     atomic.Pointer[alarm]
 	done      chan ending // has room for that of the code, and for one after an alarm
+	claimed   []string    // its keys in runners
 }
 
 // Stages of a run.
@@ -112,6 +113,7 @@ func looking(limit time.Duration) (look <-chan time.Time, stop func()) {
 // follow runs code and tells how it ended.
 func (p *pulse) follow(h *hand, code func() error, done chan<- ending) {
 	p.goroutine.Store(&h.number)
+	p.claim(h.number)
 	e := ending{exited: true}
 	defer func() {
 		if r := recover(); r != nil {
@@ -122,6 +124,7 @@ func (p *pulse) follow(h *hand, code func() error, done chan<- ending) {
 				e = ending{err: fmt.Errorf("panic outside of the run: %v\n%s", r, debug.Stack())}
 			}
 		}
+		p.releaseClaims()
 		done <- e
 	}()
 	e.err = code()

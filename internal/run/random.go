@@ -1,0 +1,64 @@
+package run
+
+import (
+	"runtime/debug"
+	"strings"
+	"sync"
+
+	"distsim/internal/run/entropy"
+	"distsim/internal/self"
+)
+
+// runners has the *pulse of each run that is under way, by the numbers of its goroutine and of its Procs that have started others.
+var runners sync.Map
+
+func init() { entropy.Supply(seededBytes) }
+
+// seededBytes fills b only if a node calls it in a run. All other callers may need secure bytes, even goroutines that a node has started.
+func seededBytes(b []byte) bool {
+	if !anyRunner() {
+		return false
+	}
+	found, ok := runners.Load(goroutine())
+	if !ok {
+		found, ok = runners.Load(procStarter())
+	}
+	if !ok {
+		return false
+	}
+	w := found.(*pulse).world.Load()
+	return w != nil && w.Internals().Random(b)
+}
+
+func anyRunner() bool {
+	for range runners.Range {
+		return true
+	}
+	return false
+}
+
+// procStarter is the goroutine that has started the calling Proc; "" if the caller is no Proc.
+func procStarter() string {
+	stack := string(debug.Stack())
+	frames, _, _ := strings.Cut(stack, "\ncreated by ")
+	if !strings.Contains(frames, "\n"+self.Prefix+"sim.(*Proc).body(") {
+		return ""
+	}
+	if by := createdLine.FindStringSubmatch(stack[len(frames):]); by != nil {
+		return by[1]
+	}
+	return ""
+}
+
+// claim has the run answer crypto/rand on a goroutine, and in the Procs that it starts.
+func (p *pulse) claim(goroutine string) {
+	p.claimed = append(p.claimed, goroutine)
+	runners.Store(goroutine, p)
+}
+
+func (p *pulse) releaseClaims() {
+	for _, goroutine := range p.claimed {
+		runners.Delete(goroutine)
+	}
+	p.claimed = nil
+}
