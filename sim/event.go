@@ -18,6 +18,7 @@ type event struct {
 	copy  uint8
 	reply bool
 	harm  harm
+	hops  uint8 // messages: see World.hops
 }
 
 type eventKind uint8

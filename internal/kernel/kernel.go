@@ -7,6 +7,9 @@ import (
 	"distsim/sim/history"
 )
 
+// LongExchange is the number of messages from which an exchange is long. In an exchange, the step that receives a message sends the next one back.
+const LongExchange = 100
+
 // World is what sim.World.Internals returns. Node is sim.Node, and an id is a sim.NodeID.
 type World[Node any] interface {
 	// Guests lists the machines that run guests. The caller must not change the slice.
@@ -52,6 +55,10 @@ type World[Node any] interface {
 
 	// Pending counts the events of nodes that are queued, such as messages in flight and timers. Scheduled faults do not count.
 	Pending() int
+
+	// LongExchanges visits the undelivered messages that continue a long exchange and were sent after a record, in no
+	// particular order. The name is an index of the trace's.
+	LongExchanges(after uint64, visit func(from, to uint32, name int32))
 
 	// StopAfter stops the world after so many events, even if the last is no step of a node.
 	StopAfter(event uint64)

@@ -250,6 +250,7 @@ func (t *attempt) build() error {
 		w.Internals().StopAfter(t.cut.events)
 	}
 	t.guard.storm = stormWatch{enabled: t.rules.Has(semantics.MessageStorms) && t.opt.Hang >= 0, from: t.stormFrom}
+	t.guard.storm.loops.enabled = t.rules.Has(semantics.MessageLoops)
 	w.AddInvariant(&t.guard)
 	if t.setup.Err != nil {
 		return t.setup.Err

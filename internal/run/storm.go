@@ -35,12 +35,15 @@ type stormWatch struct {
 
 	grows             bool // the latest look has seen a storm grow
 	reported, certain bool
+
+	loops loopWatch
 }
 
 func (s *stormWatch) afterStep(w *sim.World) {
 	s.steps++
 	if s.enabled && s.steps%lookAgain == 0 {
 		s.look(w)
+		s.loops.look(w, s.steps)
 	}
 }
 

@@ -88,3 +88,86 @@ func TestBurstsThatEndAreNoStorm(t *testing.T) {
 		}
 	}
 }
+
+type (
+	offer   struct{}
+	refusal struct{}
+)
+
+// offering has n1 make an offer every 20 ms, so many times. n2 refuses each, and n1 repeats it at once until the given time.
+func offering(offers int, until time.Duration) *run.System {
+	server := func() sim.Node {
+		made := 0
+		return stepFunc(func(env *sim.Env, m sim.Message) {
+			switch m.(type) {
+			case sim.Boot, tell:
+				if env.ID() == sim.Server(1) && made < offers {
+					made++
+					env.Send(sim.Server(2), offer{})
+					env.Arm(tell{}, 20*ms)
+				}
+			case offer:
+				env.Send(sim.Server(1), refusal{})
+			case refusal:
+				if env.Elapsed() < until {
+					env.Send(sim.Server(2), offer{})
+				}
+			}
+		})
+	}
+	return &run.System{
+		World: sim.Config{Net: sim.NetConfig{Latency: sim.Uniform(ms, 2*ms)}}, MinChaos: 6 * time.Second, Chaos: 6 * time.Second,
+		Build: func(s *run.Setup) {
+			s.World.AddServer(server)
+			s.World.AddServer(server)
+		},
+	}
+}
+
+func TestEndlessExchangesThatPileUpAreAStorm(t *testing.T) {
+	s := offering(1000, time.Hour)
+	r := mustRun(t, s, planOf(semantics.Current), run.Options{})
+	if f := r.Headline(); f == nil || f.Property != "message-storm" || !strings.Contains(f.Detail, "n1 and n2 keep sending each other offer and refusal") {
+		t.Fatalf("got %v, want a storm with its nodes and types", r.Findings)
+	}
+	if again := mustRun(t, s, r.Plan, run.Options{}); again.Hash != r.Hash {
+		t.Errorf("the saved plan gives another run: %v", again.Findings)
+	}
+	semanticstest.Sides(t, semantics.MessageLoops, false, true, func(version int) bool {
+		return mustRun(t, s, planOf(version), run.Options{}).Headline() != nil
+	})
+}
+
+// backlogged has a client that keeps n1 busy. n1 copies each request to n2, which is paused.
+func backlogged() *run.System {
+	s := offering(0, 0)
+	s.Build = func(s *run.Setup) {
+		s.World.AddServer(sim.Go(func(p *sim.Proc) {
+			for {
+				p.Reply(p.Recv().ReplyTo, refusal{})
+				p.Send(sim.Server(2), offer{})
+			}
+		}))
+		paused := s.World.AddServer(sim.Go(func(*sim.Proc) {}))
+		s.World.At(sim.Time(ms), func(w *sim.World) { w.Pause(paused) })
+		s.World.AddClient(sim.Go(func(p *sim.Proc) {
+			for range 20_000 {
+				sim.Call[refusal](p, sim.Server(1), offer{}, time.Second)
+			}
+		}))
+	}
+	s.Chaos = 2 * time.Minute
+	return s
+}
+
+func TestExchangesThatDoNotPileUpAreNoStorm(t *testing.T) {
+	for name, s := range map[string]*run.System{
+		"a backlog at a paused node": backlogged(),
+		"50 endless exchanges":       offering(50, time.Hour),
+		"exchanges that end in time": offering(1000, time.Second),
+	} {
+		if r := mustRun(t, s, planOf(semantics.Current), run.Options{}); len(r.Findings) > 0 || r.Events < 10_000 {
+			t.Errorf("%s: got %v after %d events, want no finding after many", name, r.Findings, r.Events)
+		}
+	}
+}

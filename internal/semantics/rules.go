@@ -627,6 +627,14 @@ const (
 	SlowAudits Rule = 8
 )
 
+// Handlers, since version 8.
+const (
+	// MessageLoops: a run of handlers in which endless exchanges of messages pile up
+	//  - before: goes on to its end
+	//  - since: [violates `message-storm`](debugging.md#a-message-storm)
+	MessageLoops Rule = 8
+)
+
 // The values of a Compose project, since version 8.
 const (
 	// PrivateValues: a value from the environment, `.env` or an `env_file` in a log line, a message or a command

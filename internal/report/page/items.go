@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"distsim/internal/describe/wallclock"
+	"distsim/internal/evidence"
 	"distsim/internal/guests/guesttrace"
 	"distsim/internal/kernel/display"
 	"distsim/internal/run"
@@ -16,7 +17,8 @@ import (
 func withDisplay(r *Run) (result *run.Result, note string) {
 	first := r.Result
 	hangs := slices.ContainsFunc(first.Findings, func(f run.Finding) bool { return f.Property == run.HangProperty })
-	if first.Displayed != nil || r.Again == nil || hangs || first.Guests.Any() || guesttrace.HasConsoles(first.Trace) {
+	storms := slices.ContainsFunc(first.Findings, func(f run.Finding) bool { return f.Property == evidence.StormProperty }) // too many steps
+	if first.Displayed != nil || r.Again == nil || hangs || storms || first.Guests.Any() || guesttrace.HasConsoles(first.Trace) {
 		return withReplicas(first), ""
 	}
 	again, err := r.Again(first.Plan.Clone(), run.Options{Records: true, Display: true})
