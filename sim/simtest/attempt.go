@@ -48,7 +48,7 @@ func (r *runner) try(t testing.TB, a attempt) (passed *Outcome) {
 
 // judge runs a plan, records it if it fails, and enters it in the hunt. The outcome is nil if the test has skipped the run.
 func (r *runner) judge(t testing.TB, a attempt) (*Outcome, hunt.Standing, error) {
-	tr, err := r.execute(t, a, run.Options{Records: a.whole, Cells: r.control(a), Shortcuts: run.Shortcuts{Messages: r.watchesMessages}})
+	tr, err := r.firstRun(t, a)
 	if err != nil {
 		t.Helper()
 		r.skipUnsupported(t, err)
@@ -86,6 +86,14 @@ func (r *runner) judge(t testing.TB, a attempt) (*Outcome, hunt.Standing, error)
 		}
 	}
 	return o, r.enter(o, a, false), nil
+}
+
+// firstRun executes a plan, and names its seed if that takes long.
+func (r *runner) firstRun(t testing.TB, a attempt) (*trial, error) {
+	opt := run.Options{Records: a.whole, Cells: r.control(a), Shortcuts: run.Shortcuts{Messages: r.watchesMessages}}
+	say := func(line string) { fmt.Print(printable("simtest: %s: %s\n", r.site.test, line)) }
+	defer r.slow.Watch(a.plan.Seed, 0, say).Stop()
+	return r.execute(t, a, opt)
 }
 
 // execute runs a plan. The trial may be nil after an error.

@@ -21,6 +21,7 @@ import (
 type chase struct {
 	hunt        *Hunt
 	interrupted <-chan struct{}
+	slow        hunt.SlowSeeds
 	loop        hunt.Loop[outcome] // its lock guards what follows
 	session     *hunt.Session
 	rep         *HuntReport
@@ -141,12 +142,28 @@ func (c *chase) runHere(ctx context.Context, job hunt.Job) {
 func (c *chase) worker() func(uint64) (outcome, error) {
 	w := sim.New(sim.Config{})
 	return func(seed uint64) (o outcome, err error) {
+		defer c.slow.Watch(seed, c.usualTime(), c.noteSlow).Stop()
 		o, w, err = c.try(w, seed)
 		if err != nil {
 			return o, err
 		}
 		return o, c.checkBuild(o)
 	}
+}
+
+// usualTime is the most that a seed is expected to take; 0 if that is unknown.
+func (c *chase) usualTime() time.Duration {
+	if c.hunt.baseline == nil {
+		return 0
+	}
+	return c.hunt.baseline.Cost.SlowSeed()
+}
+
+// noteSlow takes the lock, so that its line does not mix with one of progress.
+func (c *chase) noteSlow(line string) {
+	c.loop.Lock()
+	defer c.loop.Unlock()
+	c.hunt.notef("%s", line)
 }
 
 // enter adds the next seed to the report, and reports whether the hunt goes on.
