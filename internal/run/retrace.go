@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"distsim/internal/text/english"
 	"distsim/sim"
 )
 
@@ -18,7 +19,8 @@ type Unsteady struct {
 
 	Property string // the one that is violated, such as DeterministicProperty
 
-	doubts string // of the second run, which may name the cause
+	doubts    string // of the second run, which may name the cause
+	libraries string // see LibraryHint
 }
 
 func diverged(d sim.Divergence, likely string) *Unsteady {
@@ -35,9 +37,20 @@ func (u *Unsteady) String() string {
 		return text
 	}
 	if u.doubts != "" {
-		return text + "\n  " + u.doubts
+		return text + "\n  " + u.doubts + u.libraries
 	}
-	return text + "; simlint finds most of these in the sources"
+	return text + "; simlint finds most of these in the sources" + u.libraries
+}
+
+// LibraryHint is a further line for the report of a run that did not repeat, with its line break. It names calls in
+// libraries that the seed cannot decide, and is "" if there are none.
+func LibraryHint(r *Result) string {
+	const most = 3
+	calls := r.mistakes.LibraryCalls()
+	if len(calls) == 0 {
+		return ""
+	}
+	return "\n  the nodes may reach these calls, which the seed does not decide: " + english.Some(calls, most)
 }
 
 // inGuests is what is left to chance in a guest, whose goroutines, maps and clocks follow the seed.
@@ -58,6 +71,7 @@ func Retrace(first *Result, again func(Options) (*Result, error), closely bool) 
 	u, err := compareRuns(first, second, again, closely)
 	if u != nil {
 		u.doubts = strings.Join(second.mistakes.Doubts.Strings(), "\n  ")
+		u.libraries = LibraryHint(second)
 	}
 	return u, err
 }

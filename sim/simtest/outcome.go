@@ -218,7 +218,7 @@ func (o *Outcome) unsteady(how string) *Outcome {
 		suspects = "a guest that acts on a memory address, and for arguments, variables or files that change between runs"
 	}
 	f := Finding{Property: "deterministic", Verdict: checker.Violated, At: o.World.Now(), Detail: "a second run of the same plan diverged: " + how +
-		"; look for " + suspects}
+		"; look for " + suspects + run.LibraryHint(o.Result)}
 	o.Findings = append([]Finding{f}, o.Findings...)
 	return o
 }

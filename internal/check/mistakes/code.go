@@ -42,11 +42,26 @@ func (w *Watch) readCode(node any, build func() sim.Node, server bool) (goroutin
 		known, _ = reports.LoadOrStore(key, &report)
 	}
 	report := known.(*source.Report)
+	if !slices.Contains(w.code, report) {
+		w.code = append(w.code, report)
+	}
 	w.goroutines = w.goroutines || report.Goroutines
 	w.ClientAsserts = w.ClientAsserts || report.Asserts && !server
 	w.locks = w.locks || report.Locks
 	w.Doubts.Add(report.Doubts...)
 	return report.Goroutines
+}
+
+// LibraryCalls lists where the libraries of the nodes may use the real clock or global randomness. It is slow.
+func (f *Found) LibraryCalls() (calls []string) {
+	for _, report := range f.code {
+		for _, call := range report.LibraryCalls() {
+			if !slices.Contains(calls, call) {
+				calls = append(calls, call)
+			}
+		}
+	}
+	return calls
 }
 
 // appendRoots adds the types and functions in a node. It reads through the node's own pointer only,

@@ -17,6 +17,7 @@ import (
 	"sync/atomic"
 	"unsafe"
 
+	"distsim/internal/check/mistakes/source"
 	"distsim/internal/doubt"
 	"distsim/sim"
 )
@@ -49,6 +50,8 @@ type Found struct {
 	ClientAsserts bool // the code of some client checks its own results
 
 	Servers []any // the nodes of their first boots
+
+	code []*source.Report // of each kind of node
 }
 
 // A Watch looks at one run.

@@ -28,5 +28,5 @@ func (c *chase) confirm(ctx context.Context) {
 	x := &failures[i]
 	x.Also = x.symptoms()
 	x.Property, x.Cause, x.NarrowCause = run.DeterministicProperty, run.DeterministicProperty, ""
-	x.Detail = "non-determinism: a further run of the same plan diverged: " + difference + "; look for " + hunt.UsualSuspects
+	x.Detail = "non-determinism: a further run of the same plan diverged: " + difference + "; look for " + hunt.UsualSuspects + run.LibraryHint(o.failed)
 }

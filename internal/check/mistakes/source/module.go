@@ -14,6 +14,7 @@ import (
 	"strings"
 	"sync"
 
+	"distsim/internal/lazyregexp"
 	"distsim/internal/self"
 )
 
@@ -23,6 +24,8 @@ var startDir, _ = os.Getwd()
 type module struct {
 	root, path string // "": there is none
 	tested     string // the import path of startDir
+
+	libraries map[string]string // folders by import path; nil: only the module is read
 
 	mu       sync.Mutex
 	fset     *token.FileSet
@@ -73,6 +76,9 @@ func (m *module) dirOf(importPath string) string {
 	if importPath == "command-line-arguments" {
 		return startDir
 	}
+	if dir := m.libraries[importPath]; dir != "" {
+		return dir
+	}
 	rest, ok := strings.CutPrefix(importPath, m.path)
 	if !ok || m.root == "" || rest != "" && rest[0] != '/' || IsDistsim(importPath) {
 		return ""
@@ -81,6 +87,7 @@ func (m *module) dirOf(importPath string) string {
 }
 
 type pkg struct {
+	path    string
 	files   []*file
 	names   map[string]decl            // functions, types and variables
 	methods map[string]map[string]decl // by the names of type and method
@@ -105,7 +112,7 @@ func (m *module) load(importPath string) *pkg {
 	if p := m.packages[importPath]; p != nil {
 		return p
 	}
-	p := &pkg{names: map[string]decl{}, methods: map[string]map[string]decl{}}
+	p := &pkg{path: importPath, names: map[string]decl{}, methods: map[string]map[string]decl{}}
 	m.packages[importPath] = p
 	dir := m.dirOf(importPath)
 	entries, _ := os.ReadDir(dir)
@@ -140,6 +147,8 @@ func (p *pkg) add(fset *token.FileSet, name string, syntax *ast.File) {
 	}
 }
 
+var majorVersion = lazyregexp.New(`[/.]v\d+$`)
+
 // declare enters a declaration at the top level.
 func (f *file) declare(n ast.Node) (descend bool) {
 	p, d := f.pkg, decl{n, f}
@@ -148,7 +157,7 @@ func (f *file) declare(n ast.Node) (descend bool) {
 		return n.Tok != token.CONST
 	case *ast.ImportSpec:
 		imported := strings.Trim(n.Path.Value, `"`)
-		name := path.Base(strings.TrimSuffix(imported, "/v2"))
+		name := path.Base(majorVersion.ReplaceAllString(imported, ""))
 		if n.Name != nil {
 			name = n.Name.Name
 		}

@@ -24,6 +24,9 @@ type Report struct {
 	Goroutines bool       // it may start some
 	Asserts    bool       // it may fail its test, or report a violation
 	Locks      bool       // it takes a lock outside its fields, or uses atomics, so other goroutines may be changing its memory
+
+	roots       []Root
+	constructor uintptr
 }
 
 // scan follows code by names. A method counts once both its type and its name have been seen.
@@ -37,6 +40,8 @@ type scan struct {
 	selectors []string
 	raised    map[kind]bool
 
+	libraryCalls []string
+
 	// The code is that of the constructor. Its types and clocks do not count, as the node shows which it has chosen.
 	constructs bool
 
@@ -48,7 +53,11 @@ type scan struct {
 // Scan looks at the code that can be reached from the functions, and from the Step methods of the types.
 // The constructor may be 0. Variables count only for servers, since clients are part of the test.
 func Scan(roots []Root, constructor uintptr, server bool) Report {
-	s := &scan{module: mainModule(), selectors: []string{"Step"}, seen: map[ast.Node]bool{},
+	return mainModule().scan(roots, constructor, server).Report
+}
+
+func (m *module) scan(roots []Root, constructor uintptr, server bool) *scan {
+	s := &scan{module: m, Report: Report{roots: slices.Clone(roots), constructor: constructor}, selectors: []string{"Step"}, seen: map[ast.Node]bool{},
 		raised: map[kind]bool{}, targets: map[*ast.Ident]bool{}, read: map[variable]bool{}}
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -69,7 +78,7 @@ func Scan(roots []Root, constructor uintptr, server bool) Report {
 	if server {
 		s.checkVariables()
 	}
-	return s.Report
+	return s
 }
 
 func (s *scan) drain() {
@@ -218,7 +227,9 @@ func (s *scan) selects(f *file, e *ast.SelectorExpr) {
 	}
 	if x, ok := e.X.(*ast.Ident); ok && x.Obj == nil && f.imports[x.Name] != "" {
 		s.Locks = s.Locks || f.imports[x.Name] == "sync/atomic"
-		if k, ok := kindOf(f.imports[x.Name], name); ok {
+		if k, ok := kindOf(f.imports[x.Name], name); ok && s.libraries[f.pkg.path] != "" {
+			s.noteLibraryCall(k, f, e.Pos(), f.imports[x.Name]+"."+name)
+		} else if ok {
 			s.found(k, f, e, "uses "+x.Name+"."+name)
 		}
 		s.uses(s.load(f.imports[x.Name]).names[name], e.Sel)
