@@ -7,6 +7,9 @@ import (
 	"distsim/sim/history"
 )
 
+// LongExchange is the number of messages from which an exchange is long. In an exchange, the step that receives a message sends the next one back.
+const LongExchange = 100
+
 // World is what sim.World.Internals returns. Node is sim.Node, and an id is a sim.NodeID.
 type World[Node any] interface {
 	// Guests lists the machines that run guests. The caller must not change the slice.
@@ -18,6 +21,9 @@ type World[Node any] interface {
 
 	// Draws lists the kinds of random values that handlers and Procs have drawn, sorted.
 	Draws() []string
+
+	// Random fills b with draws of the node whose step or constructor is running. It reports false if there is none, or if that is a guest.
+	Random(b []byte) bool
 
 	// Intercept puts a rule in force, right after the record of its fault.
 	// Once end is called, the rule takes no connection, and what it has held arrives.
@@ -49,6 +55,10 @@ type World[Node any] interface {
 
 	// Pending counts the events of nodes that are queued, such as messages in flight and timers. Scheduled faults do not count.
 	Pending() int
+
+	// LongExchanges visits the undelivered messages that continue a long exchange and were sent after a record, in no
+	// particular order. The name is an index of the trace's.
+	LongExchanges(after uint64, visit func(from, to uint32, name int32))
 
 	// StopAfter stops the world after so many events, even if the last is no step of a node.
 	StopAfter(event uint64)
@@ -92,6 +102,9 @@ type Monitor[Node any] interface {
 
 	// Enter is called before an Env changes the world, on the goroutine that uses the Env.
 	Enter()
+
+	// Nest is called on the goroutine of a Proc, before it starts another Proc.
+	Nest()
 
 	// Worked is called within steps: every 1,024 records, every 65,536 effects, and before a large write.
 	// The amount is that number; such a write counts as 1,024. It is 0 when many held sends need more memory.
