@@ -29,7 +29,7 @@ type result struct {
 }
 
 // progress matches the lines that a test prints only if the machine is slow. Pages leave them out.
-var progress = regexp.MustCompile(`(?m)^(simtest: .* (so far|is still running) \(.*\)|guest: still compiling .*)\n`)
+var progress = regexp.MustCompile(`(?m)^(simtest: .* so far \(.*\)|guest: still compiling .*)\n`)
 
 func (sh shell) run(command string) result {
 	// The report of a failure has standard error, and so all that a filter has hidden.

@@ -2,12 +2,16 @@ package hunt
 
 import (
 	"fmt"
+	"os"
 	"sync/atomic"
 	"time"
 )
 
 // slowSeed is the real time after which the first slow seed is named.
 const slowSeed = 5 * time.Second
+
+// Untimed reports whether the user wants output that does not depend on the speed of the machine.
+func Untimed() bool { return os.Getenv("DISTSIM_UNTIMED") != "" }
 
 // SlowSeeds names a seed that takes long, while it runs. Later seeds must take twice as long, so that a test whose
 // seeds are all slow prints few lines.
@@ -20,6 +24,9 @@ type SlowSeeds struct {
 func (s *SlowSeeds) Watch(seed uint64, usual time.Duration, say func(string)) *time.Timer {
 	limit := max(slowSeed, Roughly(usual), 2*time.Duration(s.named.Load()))
 	return time.AfterFunc(limit, func() {
+		if Untimed() {
+			return
+		}
 		s.named.Store(int64(limit))
 		say(fmt.Sprintf("seed %d is still running (%v)", seed, limit))
 	})

@@ -8,6 +8,7 @@ import (
 )
 
 func TestSlowSeedsAreNamedLessAndLessOften(t *testing.T) {
+	t.Setenv("DISTSIM_UNTIMED", "")
 	synctest.Test(t, func(t *testing.T) {
 		var slow SlowSeeds
 		lines := make(chan string, 4)

@@ -17,6 +17,7 @@ import (
 	"distsim/internal/explain/account"
 	"distsim/internal/explain/causes"
 	"distsim/internal/explain/outline"
+	"distsim/internal/hunt"
 	"distsim/internal/lazyregexp"
 	"distsim/internal/plan/planfile"
 	"distsim/internal/report/analysis"
@@ -197,7 +198,7 @@ func (r *runner) steps(t testing.TB, o *Outcome, budget time.Duration, isShrunk 
 // timeFor is the CPU time that the analysis of a failed run may take; 0: any. One run of guests may take longer than a default.
 func timeFor(failed *run.Result, budget time.Duration) time.Duration {
 	switch {
-	case failed.Guests.Any() || os.Getenv("DISTSIM_UNTIMED") != "":
+	case failed.Guests.Any() || hunt.Untimed():
 		return 0
 	case os.Getenv("SIM_SHRINK") == "":
 		return defaultTime
