@@ -21,7 +21,7 @@
 // Faults act between steps, or before an action within a step that `after:` names. They see roles and terms only
 // through a node's View.
 //
-// Package planfile reads and writes plans as YAML, and package shrink reduces failing plans.
+// Failing tests save their plans as YAML. The command simctl replays and shrinks those files.
 //
 // # Planners
 //

@@ -64,7 +64,7 @@ Rejects Go code that could behave differently in two runs of the same plan.
 Packages are patterns as for go build, by default ./.... Of tests, handlers and clients are
 checked: functions that take a *sim.Env or *sim.Proc, and the types that have such methods.
 A pattern with ... leaves out those packages of distsim itself that run no code
-inside a simulation (cmd, scenarios, checker, sim/input, internal/run, sim/simtest); name one to check it.
+inside a simulation (such as cmd, scenarios, checker and sim/simtest); name one to check it.
 Prints one finding a line, file:line:col: rule: what; what to do instead.
 
 Rules:

@@ -3,7 +3,7 @@
 //
 //   - checks: whether a service has recovered from faults, compared with a run without any
 //   - lockwait: a client that waits for a lock which nobody holds
-//   - mistakes: the ways in which a user's nodes bypass the simulation
+//   - mistakes: the ways in which a user's nodes bypass the simulation, as a test finds them; cmd/simlint checks without a run
 //   - raftmirror: the invariants of Raft for any implementation
 //   - witness, falsified: whether a checker could have failed
 //   - safety, misuse, lookahead, jepsen, visualize: rules, errors, spellings and pictures that several checkers use

@@ -3,7 +3,8 @@
 //
 //   - transcript: every record, as simctl replay --trace prints them
 //   - story: a summary of a run in a few steps, and the headline of a violation
-//   - steps, values: what each step received, sent and changed, including the fields of nodes and messages that reports show
+//   - steps: records what each step received, sent and changed, by reflection
+//   - values: the fields of nodes and messages, as reports show them
 //   - causalslice: the records that led to a violation
 //   - activity, conns, follow, waits: the operations, connections and waits of guests
 //   - portable, compare: a run as JSON lines, and the difference between two runs

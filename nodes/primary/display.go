@@ -20,6 +20,6 @@ func (s *Server) Display(d *sim.Display) {
 
 // givesUpAt is the first check at which a peer will have been silent for too long.
 func (s *Server) givesUpAt(p peer) time.Duration {
-	checks := (p.heard+s.cfg.deadAfter-s.lastBeat)/s.cfg.heartbeatEvery + 1
-	return s.lastBeat + checks*s.cfg.heartbeatEvery
+	checks := (p.heard+s.cfg.DeadAfter-s.lastBeat)/s.cfg.HeartbeatEvery + 1
+	return s.lastBeat + checks*s.cfg.HeartbeatEvery
 }

@@ -23,8 +23,8 @@ type Client struct {
 	Config   Config
 	Ops      int       // how many transactions it draws
 	Mix      Mix       // of which kinds; zero: three transfers for one audit
-	most     int       // money moved at once; 0: 60
-	tries    int       // of one transaction; 0: 5
+	Most     int       // money moved at once; 0: 60
+	Tries    int       // of one transaction; 0: 5
 	Think    sim.Dist  // pause before each transaction
 	Workload []Planned // instead of drawing: those of this client, in order; nil: draw
 }
@@ -47,8 +47,8 @@ func (c Client) run(p *sim.Proc) {
 func (c *Client) setDefaults() {
 	c.Config = c.Config.withDefaults()
 	c.Mix = cmp.Or(c.Mix, Mix{Transfer: 3, Audit: 1})
-	c.most = cmp.Or(c.most, 60)
-	c.tries = cmp.Or(c.tries, 5)
+	c.Most = cmp.Or(c.Most, 60)
+	c.Tries = cmp.Or(c.Tries, 5)
 }
 
 // do asks for one transaction until it is settled, aborted for the last time, or not
@@ -57,7 +57,7 @@ func (c *Client) setDefaults() {
 func (c *Client) do(p *sim.Proc, id history.ID, op ops.Transaction) (answered bool) {
 	record := p.Invoke(id, op)
 	why := ""
-	for try := 1; try <= c.tries; try++ {
+	for try := 1; try <= c.Tries; try++ {
 		reply, ok := sim.Call[*Reply](p, coordinator, &Request{p.Process(), id.N, try, op}, c.patience())
 		switch {
 		case !ok:

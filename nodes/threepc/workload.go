@@ -26,7 +26,7 @@ func (c *Client) draw(p *sim.Proc) ops.Transaction {
 	from := p.Intn("from", c.Config.Accounts)
 	far := c.elsewhere(from, p.Servers())
 	to := far[p.Intn("to", len(far))]
-	amount := int64(1 + p.Intn("amount", c.most))
+	amount := int64(1 + p.Intn("amount", c.Most))
 	return ops.Transaction{Legs: []ops.Leg{
 		{Account: account(from), Amount: -amount},
 		{Account: account(to), Amount: amount},

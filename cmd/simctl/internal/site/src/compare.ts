@@ -1,8 +1,8 @@
 // Two runs beside each other.
 
-import { seconds } from "../../../../sim/run/page/src/dom";
-import { briefly } from "../../../../sim/run/page/src/link";
-import { type View } from "../../../../sim/run/page/src/view";
+import { seconds } from "../../../../../internal/report/page/src/dom";
+import { briefly } from "../../../../../internal/report/page/src/link";
+import { type View } from "../../../../../internal/report/page/src/view";
 import { type Shown } from "./pane";
 
 export function verdictOf({ outcome }: Shown): string {

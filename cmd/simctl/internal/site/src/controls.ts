@@ -1,6 +1,6 @@
 // Faults and knobs as fields. An edit becomes a change in the words of package whatif.
 
-import { h } from "../../../../sim/run/page/src/dom";
+import { h } from "../../../../../internal/report/page/src/dom";
 import { type Knob } from "./content";
 import { type Outcome } from "./engine";
 import { button } from "./widgets";

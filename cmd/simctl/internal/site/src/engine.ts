@@ -1,6 +1,6 @@
 // The simulator in its worker: package engine is the other end. It gets one request at a time.
 
-import { type Story } from "../../../../sim/run/page/src/data";
+import { type Story } from "../../../../../internal/report/page/src/data";
 import { file } from "./content";
 
 // Path names a run: see package whatif.

@@ -1,13 +1,13 @@
 // What a lesson shows between its questions: runs in the player, its causes, or a measure.
 
-import { cycleOf } from "../../../../sim/run/page/src/cycle";
-import { type Story } from "../../../../sim/run/page/src/data";
-import { h, seconds } from "../../../../sim/run/page/src/dom";
-import { legend } from "../../../../sim/run/page/src/legend";
-import { player } from "../../../../sim/run/page/src/player/player";
-import { stage } from "../../../../sim/run/page/src/stage";
-import { stepRows } from "../../../../sim/run/page/src/steps";
-import { type View } from "../../../../sim/run/page/src/view";
+import { cycleOf } from "../../../../../internal/report/page/src/cycle";
+import { type Story } from "../../../../../internal/report/page/src/data";
+import { h, seconds } from "../../../../../internal/report/page/src/dom";
+import { legend } from "../../../../../internal/report/page/src/legend";
+import { player } from "../../../../../internal/report/page/src/player/player";
+import { stage } from "../../../../../internal/report/page/src/stage";
+import { stepRows } from "../../../../../internal/report/page/src/steps";
+import { type View } from "../../../../../internal/report/page/src/view";
 import { type Engine, type Exhibit, type Outcome, type Path, type Table, type Why } from "./engine";
 import { viewOf } from "./unpack";
 import { prose } from "./widgets";

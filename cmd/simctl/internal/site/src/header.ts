@@ -1,7 +1,7 @@
 // What stands above the player: the title, the buttons for the whole experiment, and the verdict.
 
-import { h, reading } from "../../../../sim/run/page/src/dom";
-import { verdict } from "../../../../sim/run/page/src/header";
+import { h, reading } from "../../../../../internal/report/page/src/dom";
+import { verdict } from "../../../../../internal/report/page/src/header";
 import { address, changed, type Experiment, lessonAddress } from "./address";
 import { turn, verdictOf } from "./compare";
 import { type Challenge, type Content, findScenario } from "./content";

@@ -1,6 +1,6 @@
 // The task of a challenge, and its hints.
 
-import { h } from "../../../../sim/run/page/src/dom";
+import { h } from "../../../../../internal/report/page/src/dom";
 import { type Challenge } from "./content";
 import { button } from "./widgets";
 

@@ -1,6 +1,6 @@
 // The front page, and the list of scenarios.
 
-import { h } from "../../../../sim/run/page/src/dom";
+import { h } from "../../../../../internal/report/page/src/dom";
 import { address, lessonAddress } from "./address";
 import { type Content, findScenario, type Lesson, type Scenario } from "./content";
 import { type Engine } from "./engine";

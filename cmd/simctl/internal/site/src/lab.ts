@@ -1,7 +1,7 @@
 // A run, the means to change it, and another run to compare it with.
 
-import { h } from "../../../../sim/run/page/src/dom";
-import { player } from "../../../../sim/run/page/src/player/player";
+import { h } from "../../../../../internal/report/page/src/dom";
+import { player } from "../../../../../internal/report/page/src/player/player";
 import { address, changed, experiment, type Experiment } from "./address";
 import { align, copySelection, shareSelection, showDifference, verdictOf } from "./compare";
 import { type Content, findScenario } from "./content";

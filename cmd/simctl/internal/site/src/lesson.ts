@@ -1,6 +1,6 @@
 // A lesson, from the top down. Nothing below a question is shown until it is answered.
 
-import { h } from "../../../../sim/run/page/src/dom";
+import { h } from "../../../../../internal/report/page/src/dom";
 import { address, lessonAddress } from "./address";
 import { type Item, type Lesson, load } from "./content";
 import { type Engine, type Exhibit, type Feedback, type Path } from "./engine";

@@ -1,6 +1,6 @@
 // The site: the part of the address behind # says which page is shown.
 
-import { h } from "../../../../sim/run/page/src/dom";
+import { h } from "../../../../../internal/report/page/src/dom";
 import { type Content, load } from "./content";
 import { Engine } from "./engine";
 import { lessonList, scenarioList } from "./home";

@@ -1,6 +1,6 @@
 // A menu beside the thing that it acts on. Escape or a click elsewhere closes it.
 
-import { clamp, h } from "../../../../sim/run/page/src/dom";
+import { clamp, h } from "../../../../../internal/report/page/src/dom";
 
 export type Entry = HTMLElement | false | undefined;
 

@@ -1,10 +1,10 @@
 // The menus of nodes and messages. Each entry acts at the cursor, and becomes a change in the words of package whatif.
 
-import { h, lasting, reading, seconds } from "../../../../sim/run/page/src/dom";
-import { type Model, type NodeState } from "../../../../sim/run/page/src/player/model";
-import { type Player } from "../../../../sim/run/page/src/player/player";
-import { timerName, timersOf } from "../../../../sim/run/page/src/player/tiles";
-import { type Tracks } from "../../../../sim/run/page/src/tracks";
+import { h, lasting, reading, seconds } from "../../../../../internal/report/page/src/dom";
+import { type Model, type NodeState } from "../../../../../internal/report/page/src/player/model";
+import { type Player } from "../../../../../internal/report/page/src/player/player";
+import { timerName, timersOf } from "../../../../../internal/report/page/src/player/tiles";
+import { type Tracks } from "../../../../../internal/report/page/src/tracks";
 import { type Engine } from "./engine";
 import { type Entry, item, Menu, note, typed } from "./menu";
 import { type Shown } from "./pane";

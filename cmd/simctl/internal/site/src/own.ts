@@ -1,6 +1,6 @@
 // The one system of `simctl serve PLAN`: package served is the other end. The change "build 2" runs a plan on newer code.
 
-import { h } from "../../../../sim/run/page/src/dom";
+import { h } from "../../../../../internal/report/page/src/dom";
 import { address, changed, type Experiment } from "./address";
 import { type Own } from "./content";
 import { type Engine } from "./engine";

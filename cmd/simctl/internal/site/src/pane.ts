@@ -1,13 +1,13 @@
 // One run of an experiment: verdict, tracks and story.
 
-import { cycleOf } from "../../../../sim/run/page/src/cycle";
-import { counted, h, save } from "../../../../sim/run/page/src/dom";
-import { legend } from "../../../../sim/run/page/src/legend";
-import { briefly } from "../../../../sim/run/page/src/link";
-import { stage } from "../../../../sim/run/page/src/stage";
-import { verdict } from "../../../../sim/run/page/src/header";
-import { type Tracks } from "../../../../sim/run/page/src/tracks";
-import { type View } from "../../../../sim/run/page/src/view";
+import { cycleOf } from "../../../../../internal/report/page/src/cycle";
+import { counted, h, save } from "../../../../../internal/report/page/src/dom";
+import { legend } from "../../../../../internal/report/page/src/legend";
+import { briefly } from "../../../../../internal/report/page/src/link";
+import { stage } from "../../../../../internal/report/page/src/stage";
+import { verdict } from "../../../../../internal/report/page/src/header";
+import { type Tracks } from "../../../../../internal/report/page/src/tracks";
+import { type View } from "../../../../../internal/report/page/src/view";
 import { type Engine, type Outcome, type Path, type Why } from "./engine";
 import { causes } from "./exhibit";
 import { button, insist } from "./widgets";

@@ -1,6 +1,6 @@
 // What the student has done, in the format of `simctl lesson --state`. It stays in this browser.
 
-import { h, save } from "../../../../sim/run/page/src/dom";
+import { h, save } from "../../../../../internal/report/page/src/dom";
 import { type Engine } from "./engine";
 import { button, complaint } from "./widgets";
 

@@ -1,9 +1,9 @@
 // From an answer of the simulator to what the parts of a run's page look at.
 
-import { read } from "../../../../sim/run/page/src/data";
-import { briefly } from "../../../../sim/run/page/src/link";
-import { Run } from "../../../../sim/run/page/src/run";
-import { View } from "../../../../sim/run/page/src/view";
+import { read } from "../../../../../internal/report/page/src/data";
+import { briefly } from "../../../../../internal/report/page/src/link";
+import { Run } from "../../../../../internal/report/page/src/run";
+import { View } from "../../../../../internal/report/page/src/view";
 import { type Outcome } from "./engine";
 
 // viewOf opens a run at the story of a property, or at its first one. A story with an outline shows that first.

@@ -1,6 +1,6 @@
 // Small parts that all pages use.
 
-import { h } from "../../../../sim/run/page/src/dom";
+import { h } from "../../../../../internal/report/page/src/dom";
 
 export function button(text: string, act: () => void, props: Record<string, unknown> = {}): HTMLButtonElement {
   return h("button", { type: "button", class: "act", onclick: act, ...props }, text);
