@@ -83,7 +83,8 @@ func (t Target) build() (*Executable, error) {
 	if versioned && !ofDependency {
 		key.Dir = ""
 	}
-	folder, unlock, err := lockFolder("program", fmt.Sprint(key), arch, tools.goroot)
+	// A build with counters needs a folder of its own, because it makes the plain one while it holds the lock.
+	folder, unlock, err := lockFolder("program", fmt.Sprint(key, t.Report != nil), arch, tools.goroot)
 	if err != nil {
 		return nil, err
 	}
