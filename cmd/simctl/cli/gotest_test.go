@@ -20,7 +20,7 @@ import (
 // inModule runs the real simctl in a folder of this module, where go test finds packages.
 func inModule(t *testing.T, folder string) *invocation {
 	testlevel.Costly(t)
-	testlevel.Reads(t, "../../../internal/run/*/*_test.go") // the systems that --test names
+	testlevel.Reads(t, "../../../internal/report/triage/*_test.go") // the systems that --test names
 	testlevel.Reads(t, "../../../internal/hunt/remote/endtoend/*_test.go")
 	return &invocation{t: t, dir: filepath.Join("..", "..", "..", folder), real: true, env: []string{linkOnce()}}
 }
@@ -32,7 +32,7 @@ func TestSystemOfAGoTest(t *testing.T) {
 	}
 	out := t.TempDir()
 	const name = "go-test/distsim/internal/hunt/remote/endtoend.TestRegister"
-	hunt := inModule(t, "sim").run("hunt", "--test", "./run/remote/endtoend.TestRegister", "--seeds", "1-200", "--out", out, "-j", "2", "--no-explain")
+	hunt := inModule(t, "internal").run("hunt", "--test", "./hunt/remote/endtoend.TestRegister", "--seeds", "1-200", "--out", out, "-j", "2", "--no-explain")
 	if hunt.code != 1 || !strings.Contains(hunt.stdout, name+": FAIL, seed ") || !strings.Contains(hunt.stdout, "linearizable") {
 		t.Fatalf("hunt: exit %d\n%s%s", hunt.code, hunt.stdout, hunt.stderr)
 	}
@@ -50,7 +50,7 @@ func TestSystemOfAGoTest(t *testing.T) {
 	if err := os.WriteFile(known, []byte("version: 1\ncause: linearizable: stale read\nreason: later\nplan: "+plans[0]), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	hunt = inModule(t, "sim").run("hunt", "--test", "./run/remote/endtoend.TestRegister", "--seeds", "1-20", "--out", out, "--known", known, "--accept", "no-faults")
+	hunt = inModule(t, "internal").run("hunt", "--test", "./hunt/remote/endtoend.TestRegister", "--seeds", "1-20", "--out", out, "--known", known, "--accept", "no-faults")
 	if hunt.code != 0 || !strings.Contains(hunt.stdout, "still fails this way") || strings.Count(hunt.stderr, "building and starting") != 1 {
 		t.Errorf("hunt --known: exit %d, want 0 and one start of the test\n%s%s", hunt.code, hunt.stdout, hunt.stderr)
 	}
