@@ -97,7 +97,6 @@ func checkers() map[string]row {
 // notCheckers are the functions that return results, and need no row.
 var notCheckers = map[string]string{
 	"checker.Linearizable": "each specification goes through it",
-	"explain.Slice":        "it describes a violation that a checker has found",
 	"checker.Merge":        "it combines the results of other checkers",
 }
 
