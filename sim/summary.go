@@ -10,7 +10,7 @@ import (
 
 // Summary describes a message: with its Summary method if it has one, otherwise field by field
 // like %+v. Unlike %+v it uses the String methods of unexported fields too, follows pointers,
-// and prints no addresses.
+// and prints no addresses. It leaves out fields with the tag sim:"-".
 func Summary(m Message) (text string) {
 	s, ok := m.(Summarizer)
 	if !ok {
@@ -113,15 +113,20 @@ func (p *printer) fields(v reflect.Value, depth int) {
 		v = addressable
 	}
 	p.write("{")
+	start := len(p.text)
 	for i := range v.NumField() {
-		if i > 0 {
+		declared := t.Field(i)
+		if declared.Tag.Get("sim") == "-" {
+			continue
+		}
+		if len(p.text) > start {
 			p.write(" ")
 		}
 		f := v.Field(i)
 		if !f.CanInterface() {
 			f = reflect.NewAt(f.Type(), f.Addr().UnsafePointer()).Elem() //simlint:allow pointer reads the field; the address is not used
 		}
-		p.write(t.Field(i).Name)
+		p.write(declared.Name)
 		p.write(":")
 		p.value(f, depth)
 	}

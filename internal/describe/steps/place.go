@@ -6,7 +6,6 @@ import (
 	"strings"
 	"time"
 
-	"distsim/internal/self"
 	"distsim/sim"
 )
 
@@ -41,23 +40,15 @@ func (at path) enters(t reflect.Type) bool {
 }
 
 // field extends the path to a field of that struct.
-func (at path) field(t reflect.Type, i int) path {
+func (at path) field(t reflect.Type, f reflect.StructField) path {
 	in := path{at.name, append(slices.Clip(at.around), t), at.key}
-	if f := t.Field(i); !f.Anonymous || f.Type.Kind() != reflect.Struct {
+	if !f.Anonymous || f.Type.Kind() != reflect.Struct {
 		in.name = strings.TrimPrefix(at.name+"."+f.Name, ".")
 	}
 	return in
 }
 
 var nodeType = reflect.TypeFor[sim.NodeID]()
-
-// Opaque reports whether a struct is part of the simulator, a library or the test, and not of the protocol.
-func Opaque(t reflect.Type) bool {
-	pkg := t.PkgPath()
-	return slices.Contains([]string{self.Prefix + "sim", self.Prefix + "nodes/wal", self.Prefix + "nodes/internal/slab",
-		"testing", "sync", "sync/atomic", "time", "reflect",
-		"os", "log", "log/slog", "context", "bytes", "strings", "bufio"}, pkg) || strings.HasPrefix(pkg, "math/rand")
-}
 
 // place plans how to read a type; nil if there is nothing to read.
 func (s *Schema) place(t reflect.Type, at path) *place {
@@ -73,9 +64,9 @@ func (s *Schema) place(t reflect.Type, at path) *place {
 			return nil
 		}
 		s.structs[t] = true
-		for i := range t.NumField() {
-			if inner := s.place(t.Field(i).Type, at.field(t, i)); inner != nil {
-				inner.index, p.inside = i, append(p.inside, inner)
+		for _, f := range Fields(t) {
+			if inner := s.place(f.Type, at.field(t, f)); inner != nil {
+				inner.index, p.inside = f.Index[0], append(p.inside, inner)
 			}
 		}
 	case reflect.Pointer:

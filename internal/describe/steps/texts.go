@@ -44,10 +44,9 @@ func structTexts(v reflect.Value, at path, text printer) (out []sim.Field) {
 	if !v.CanAddr() {
 		v = reflect.Append(reflect.Zero(reflect.SliceOf(t)), v).Index(0) // a copy that has an address
 	}
-	for i := range t.NumField() {
-		f := v.Field(i)
-		exported := reflect.NewAt(f.Type(), f.Addr().UnsafePointer()).Elem()
-		out = append(out, texts(exported, at.field(t, i), text)...)
+	for _, f := range Fields(t) {
+		exported := reflect.NewAt(f.Type, v.Field(f.Index[0]).Addr().UnsafePointer()).Elem()
+		out = append(out, texts(exported, at.field(t, f), text)...)
 	}
 	return out
 }

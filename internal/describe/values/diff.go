@@ -86,7 +86,7 @@ func equal(a, b *value) bool {
 
 func readsBetterWhole(a, b *value) bool {
 	switch {
-	case a.text == b.text, a.shape == record && a.own != b.own && !a.zero && !b.zero:
+	case a.text == b.text, b.viewed, a.shape == record && a.own != b.own && !a.zero && !b.zero:
 		return false
 	case a.own && b.own:
 		return !slices.ContainsFunc(b.parts, func(p *value) bool { return p.shape != scalar })

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"distsim/internal/describe/steps"
 	"distsim/internal/text/phrase"
 	"distsim/sim"
 )
@@ -187,11 +188,24 @@ func (r *Reader) read(n *node) {
 			n.state.parts = append(n.state.parts, part)
 		}
 	}
+	n.markViewed()
 	r.spent += c.values
 	r.Result.Partial = r.Result.Partial || c.cuts > 0
 }
 
-// flatten lists the fields of a record, and enters those that are long records or small tables.
+// markViewed sets value.viewed, so that such a record is shown field by field.
+func (n *node) markViewed() {
+	var view sim.View
+	if viewer, ok := n.parts[0].(sim.Viewer); ok {
+		viewer.View(&view)
+	}
+	for _, p := range n.state.parts {
+		isNamesake := func(f sim.Field) bool { return strings.EqualFold(f.Name, p.name) }
+		p.viewed = p.shape == record && !p.own && slices.ContainsFunc(view.Fields, isNamesake)
+	}
+}
+
+// flatten lists the fields of a record, and enters those that are viewed or long records, or small tables.
 func flatten(path string, v *value) (out []Change) {
 	const fewEntries = 5
 	for _, p := range v.parts {
@@ -199,7 +213,7 @@ func flatten(path string, v *value) (out []Change) {
 		if v.shape == table {
 			at = path + "[" + p.name + "]"
 		}
-		if len(p.text) > oldRoom && v.shape == record && (p.shape == record || p.shape == table && len(p.parts) <= fewEntries) {
+		if p.viewed || len(p.text) > oldRoom && v.shape == record && (p.shape == record || p.shape == table && len(p.parts) <= fewEntries) {
 			out = append(out, flatten(at, p)...)
 		} else {
 			out = append(out, Change{Field: at, To: p.brief(oldRoom)})
@@ -211,6 +225,9 @@ func flatten(path string, v *value) (out []Change) {
 // payload prints a message without its type. If it describes itself, the fields that this omits follow.
 func payload(m sim.Message) string {
 	v := cmp.Or(newCopier().twice(reflect.ValueOf(m)), &value{})
+	if _, summarizes := m.(sim.Summarizer); !summarizes && m != nil && steps.IsProtobuf(reflect.TypeOf(m)) {
+		return v.brief(newRoom)
+	}
 	v.name = wholeMessage
 	switch m.(type) {
 	case sim.Summarizer, fmt.Stringer:

@@ -39,6 +39,7 @@ type value struct {
 	parts []*value // of any shape but scalar
 
 	ambiguous bool // some of its keys print alike, so its entries cannot be compared one by one
+	viewed    bool // a record with the name of a View's field, which probably shows a part of it
 }
 
 // Limits for a node that refers to a large graph.
@@ -106,7 +107,7 @@ func (c *copier) copy(v reflect.Value, depth int) *value {
 	if out == nil || c.cycles > cycles || c.cuts > cuts { // a String method might follow the pointers for ever
 		return out
 	}
-	if s, ok := v.Interface().(fmt.Stringer); ok && out.text != "nil" && depth > 0 {
+	if s, ok := v.Interface().(fmt.Stringer); ok && out.text != "nil" && depth > 0 && !steps.IsProtobuf(v.Type()) {
 		if text := fmt.Sprint(s); out.shape != record || isVocabulary(v.Type()) || !out.omittedBy(text) {
 			out.text, out.own = cmp.Or(text, `""`), true
 		}
@@ -204,7 +205,10 @@ func (c *copier) elsewhere(p pointer, depth int) bool {
 
 // linked reports whether a struct has pointers, or collections that may hold some.
 func linked(t reflect.Type) bool {
-	for f := range t.Fields() {
+	if steps.IsProtobuf(t) { // a tree, which a library may share between its fields
+		return false
+	}
+	for _, f := range steps.Fields(t) {
 		inner := f.Type
 		if inner.Kind() == reflect.Slice || inner.Kind() == reflect.Map {
 			inner = inner.Elem()
@@ -218,9 +222,13 @@ func linked(t reflect.Type) bool {
 
 // reference stands for a struct by its first field, if that is short.
 func (c *copier) reference(v reflect.Value, depth int) *value {
-	if k := v.Field(0).Kind(); k <= reflect.Complex128 || k == reflect.String || k == reflect.Struct {
-		if first := c.copy(field(v, 0), depth+1); first != nil && len(first.text) <= shortRoom {
-			return &value{text: "&{" + v.Type().Field(0).Name + ":" + first.text + " …}"}
+	shown := steps.Fields(v.Type())
+	if len(shown) == 0 {
+		return &value{text: "&{…}"}
+	}
+	if k := shown[0].Type.Kind(); k <= reflect.Complex128 || k == reflect.String || k == reflect.Struct {
+		if first := c.copy(field(v, shown[0].Index[0]), depth+1); first != nil && len(first.text) <= shortRoom {
+			return &value{text: "&{" + shown[0].Name + ":" + first.text + " …}"}
 		}
 	}
 	return &value{text: "&{…}"}
@@ -231,7 +239,7 @@ func field(v reflect.Value, i int) reflect.Value {
 	return reflect.NewAt(v.Field(i).Type(), v.Field(i).Addr().UnsafePointer()).Elem()
 }
 
-// fields prints those that are zero only at the top.
+// fields prints those that are zero only at the top, and never of a protobuf message.
 func (c *copier) fields(v reflect.Value, depth int) *value {
 	if steps.IsPerNode(v.Type()) {
 		return c.entries(reflect.ValueOf(steps.ByNode(v)), depth)
@@ -252,8 +260,8 @@ func (c *copier) fields(v reflect.Value, depth int) *value {
 	}
 	c.seen[pointer{v.Addr().Type(), v.Addr().UnsafePointer()}] = depth
 	out := &value{shape: record}
-	for i := range t.NumField() {
-		f := t.Field(i)
+	for _, f := range steps.Fields(t) {
+		i := f.Index[0]
 		part := c.copy(field(v, i), depth+1)
 		switch {
 		case part == nil:
@@ -264,10 +272,11 @@ func (c *copier) fields(v reflect.Value, depth int) *value {
 			out.parts = append(out.parts, part)
 		}
 	}
-	if len(out.parts) == 0 && t.NumField() > 0 {
+	if len(out.parts) == 0 && len(steps.Fields(t)) > 0 {
 		return nil
 	}
-	out.describe(func(p *value) bool { return depth == 0 || !p.zero })
+	all := depth == 0 && !steps.IsProtobuf(t)
+	out.describe(func(p *value) bool { return all || !p.zero })
 	return out
 }
 

@@ -4,7 +4,7 @@
 // An account depends only on the run, not on how its plan was made. Its texts are for people, and may change.
 //
 // Contents: account.go the data · index.go what the trace says about each step · faults.go which faults count ·
-// rows.go a step in words · effects.go what it wrote and sent · fold.go idle steps · stall.go a liveness violation ·
+// rows.go a step in words · once.go the fields that a View repeats · effects.go what it wrote and sent · fold.go idle steps · stall.go a liveness violation ·
 // comments.go the steps of a plan's entries · single.go one step · text.go the layout.
 package account
 

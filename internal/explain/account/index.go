@@ -37,6 +37,7 @@ type index struct {
 	lastTimer map[sim.NodeID]uint64
 	views     map[uint64][]Change
 	view      map[sim.NodeID][]Change // at the end
+	aliases   map[nodeField]string    // the name under which the View shows a field
 	overrides map[sim.Identity]int64
 	faults    []story.Fault
 }
@@ -170,6 +171,7 @@ func (x *index) readValues(again func(faults.Plan, run.Options) (*run.Result, er
 		return "Only the fields of Views are shown: the run could not be repeated to read the others."
 	}
 	x.values = reader.Result
+	x.findAliases()
 	if x.values.Partial {
 		return "Some changes are not shown: the state of the nodes is too large."
 	}

@@ -116,7 +116,7 @@ func (x *index) step(r *sim.Record) Row {
 	if !known {
 		read.Got = values.Shorten(r.Text, longestText)
 	}
-	row.Changes, row.Effects = merged(x.views[r.Seq], read.Changes), x.effectTexts(r)
+	row.Changes, row.Effects = x.merged(r.Node, x.views[r.Seq], read.Changes), x.effectTexts(r)
 	switch {
 	case r.Kind == sim.KindBoot && (r.Node == x.result.Auditor || r.Node == x.result.SetupClient):
 		row.Text, row.Changes = "tries again", nil
@@ -298,22 +298,6 @@ func span(t sim.Time) string {
 	}
 	return time.Duration(t).Round(unit).String()
 }
-
-// merged is the changes of a View, and those of the node's fields that say something else.
-func merged(view []Change, fields []values.Change) []Change {
-	all := slices.Clone(view)
-	for _, f := range fields {
-		shows := func(v Change) bool {
-			return strings.EqualFold(lastName(v.Field), lastName(f.Field)) && strings.Trim(v.To, `"`) == strings.Trim(f.To, `"`)
-		}
-		if !slices.ContainsFunc(view, shows) {
-			all = append(all, Change(f))
-		}
-	}
-	return all
-}
-
-func lastName(field string) string { return field[strings.LastIndex(field, ".")+1:] }
 
 // violation is the last row, in the words of the run's summary.
 func (x *index) violation() Row {

@@ -274,7 +274,7 @@ func (s *stall) states() []Row {
 		r := s.trace.At(seq)
 		read, known := s.values.Steps[seq]
 		row := event(r, "")
-		row.Node, row.Changes = r.Node.String(), merged(s.view[r.Node], read.State)
+		row.Node, row.Changes = r.Node.String(), s.merged(r.Node, s.view[r.Node], read.State)
 		for i, c := range row.Changes {
 			row.Changes[i].To = values.Shorten(c.To, 2*longestText)
 		}
