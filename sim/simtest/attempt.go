@@ -138,6 +138,8 @@ func (r *runner) report(t testing.TB, o *Outcome, a attempt) {
 	}
 	told := a.tell(o) // which may find out why it failed
 	r.reported(o)
-	text = o.report(a.whole) + told + r.knownNote(o)
+	told += r.knownNote(o)
+	r.fitScreen(o, a, told)
+	text = o.report(a.whole) + told
 	errorf(t, "%s", text)
 }

@@ -11,26 +11,58 @@ import (
 
 // counterexample describes an explained run: the shrunk one, if there is one.
 func (m *message) counterexample(s *small) {
+	if m.o.screen > 0 {
+		m.briefly(s)
+		return
+	}
 	m.outline(s.why.Outline(textWidth))
 	if s.run.Guests.Sockets() {
 		m.ofGuests(s)
 	}
 	m.age(s.run)
 	m.WriteString(s.why.Hints(textWidth))
-	title := "Shrunk counterexample"
-	if !s.shrunk {
-		title = "Counterexample"
-	}
 	switch a := s.why.Account; {
 	case a == nil:
-	case s.brief && a.Whole():
-		m.line(0, "\n%s (%v): go test -v lists the steps.", title, a.Size)
 	case a.Whole() || a.Stall != nil:
-		m.WriteString("\n" + a.Section(title, textWidth))
+		m.WriteString("\n" + a.Section(s.title(), textWidth))
 	default:
-		m.line(0, "\n%s (%v): too long to list; the page has all events.", title, a.Size)
+		m.line(0, "\n%s (%v): too long to list; the page has all events.", s.title(), a.Size)
 	}
-	m.stack(s.stack(), m.room())
+	m.afterSteps(s, m.room())
+}
+
+// briefly is counterexample without the steps, in the lines that the screen has for it.
+func (m *message) briefly(s *small) {
+	first, last := &message{o: m.o}, &message{o: m.o, names: m.names}
+	first.hints()
+	last.age(s.run)
+	switch a := s.why.Account; {
+	case a == nil:
+		last.line(0, behindV, "more")
+	case a.Whole() || a.Stall != nil:
+		last.line(0, "%s (%v). "+behindV, s.title(), a, "steps and totals")
+	default:
+		last.line(0, "%s (%v). "+behindV, s.title(), a.Size, "more")
+	}
+	outline, hints := s.why.Outline(textWidth), s.why.Hints(textWidth)
+	room := func() int { return m.o.screen - strings.Count(first.String()+last.String(), "\n") }
+	last.afterSteps(s, max(room()-strings.Count(outline+hints, "\n"), leastStack))
+	m.outline(shortened(outline, hints, room()))
+	m.WriteString(last.String())
+}
+
+const behindV = "Add -v or open the page for %s."
+
+func (s *small) title() string {
+	if s.shrunk {
+		return "Shrunk counterexample"
+	}
+	return "Counterexample"
+}
+
+// afterSteps ends a counterexample. A panic's stack gets so many lines.
+func (m *message) afterSteps(s *small, room int) {
+	m.stack(s.stack(), room)
 	if !s.shrunk {
 		m.WriteString(fitted(m.o.facts(), textWidth))
 	}

@@ -85,6 +85,9 @@ func (r *runner) withReport(plan string, report page.Run) files {
 		f.history = r.site.visualize(plan)
 	}
 	report.Shows, report.Replay = r.site.pkg, f.replay
+	if !report.Result.Guests.Any() {
+		report.Why += r.totals()
+	}
 	var text bytes.Buffer
 	err := page.Write(&text, report)
 	if err == nil {

@@ -77,6 +77,11 @@ func (m *message) failure(first Finding, whole bool) {
 		m.summary(first)
 	}
 	m.evidence(first)
+	if o.screen > 0 {
+		m.line(1, behindV, "the faults, the last events and the totals")
+		m.WriteString(indented("  ", o.facts()))
+		return
+	}
 	until := cmp.Or(first.Seq, o.World.Trace().Len)
 	m.appendix(1, o.World.Trace(), until)
 	m.faults(until)
@@ -212,7 +217,11 @@ func (m *message) evidence(f Finding) {
 	if len(f.Ops) > 0 {
 		m.operations(f.Ops)
 	}
-	m.stack(f.Stack, guestLines)
+	room := guestLines
+	if m.o.screen > 0 {
+		room = max(m.o.screen-strings.Count(m.String(), "\n")-2, leastStack)
+	}
+	m.stack(f.Stack, room)
 }
 
 // longestEvidence is how many characters of an operation or a record are shown. A result can be a list of thousands.

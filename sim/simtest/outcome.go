@@ -51,6 +51,7 @@ type Outcome struct {
 	audience advice.Audience // of its report
 
 	withoutRecords bool     // its report leaves out the last records of the trace
+	screen         int      // its report is brief, and has so many lines before the footer; 0: it is not
 	fresh          []string // the names of its causes that are not known; see runner.enter
 	file           string   // of its plan, once it has been reported
 }

@@ -39,7 +39,6 @@ type small struct {
 	shrunk bool        // false: it is the failed run itself
 	files  files       // of a shrunk run
 	params string      // that shrinking has changed
-	brief  bool        // the steps are of code that the test's author has not written, and are left out
 
 	unfinished, resume string // lines about the steps that were cut short, and the command that goes on
 }
@@ -127,7 +126,6 @@ func (r *runner) small(t testing.TB, o *Outcome, file string, budget time.Durati
 		return nil
 	}
 	out := &small{why: f.Why, run: f.Small, shrunk: f.Replaced}
-	out.brief = steps.BuiltIn && !testing.Verbose() && reduce.IsPlain(f.Plan)
 	if out.shrunk {
 		out.params = shrunk.Changed(o.Plan, f.Search.Plan).String()
 		out.files = r.keepShrunk(t, f.Failure, file)

@@ -16,7 +16,10 @@ func (m *message) stack(stack string, room int) {
 	if stack == "" {
 		return
 	}
-	lines := trimStack(stack)
+	lines, most := trimStack(stack), handlerStackLines
+	if m.o.screen > 0 {
+		most = min(most, room-2)
+	}
 	switch {
 	case m.whole:
 	case m.o.Result.Guests.Any():
@@ -25,8 +28,8 @@ func (m *message) stack(stack string, room int) {
 			m.line(1, "stack: no room%s", stacks.Rest)
 			return
 		}
-	case len(lines) > handlerStackLines:
-		lines = append(lines[:handlerStackLines:handlerStackLines], "… "+count(len(lines)-handlerStackLines, "more line")+stacks.Rest)
+	case len(lines) > most:
+		lines = append(lines[:most:most], "… "+count(len(lines)-most, "more line")+stacks.Rest)
 	}
 	m.line(1, "stack:")
 	for _, l := range lines {

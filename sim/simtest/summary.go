@@ -87,7 +87,10 @@ func (r *runner) sum(t *testing.T) {
 		r.seen.fail(t, sweep, r.runs())
 	}
 	r.keepTolerated(t)
-	summary := r.seen.covered(r.cfg) + indentedLines(sweep.Doubts().Lines(r.seen.coverage.Runs))
+	summary := indentedLines(sweep.Doubts().Lines(r.seen.coverage.Runs))
+	if !sweep.Failed || !r.brief.Load() {
+		summary = r.seen.covered(r.cfg) + summary
+	}
 	if sweep.Undecided.Count > 0 {
 		summary += labelledLines("undecided", []string{sweep.Undecided.Describe(sweep.Ran)})
 	}
