@@ -109,7 +109,8 @@ func (c *comparison) sameEffect(x, y *portable.Record) bool {
 		return false
 	}
 	sent := func(r *portable.Record) bool { return r.Peer != "" }
-	return (x.Kind == y.Kind || sent(x) && sent(y)) && x.Name == y.Name && x.Peer == y.Peer && c.sameText(x, y)
+	writes := x.Kind == sim.KindWrite.String() // a stored export may have no text for a rename
+	return (x.Kind == y.Kind || sent(x) && sent(y)) && x.Name == y.Name && x.Peer == y.Peer && (writes || c.sameText(x, y))
 }
 
 // otherBytes reports whether two records are writes with different contents. A stored export may have only their lengths.

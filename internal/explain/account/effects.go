@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"distsim/internal/describe/values"
+	"distsim/internal/text/english"
 	"distsim/internal/text/phrase"
 	"distsim/sim"
 )
@@ -15,7 +16,7 @@ func (x *index) effectTexts(step *sim.Record) (texts []string) {
 	sends := x.sends(step)
 	reopens := step.Kind == sim.KindBoot && step.Inc > 1 && !x.losesWritesOf(step)
 	previous := "" // the beginning of the latest text, if that is about a message
-	for _, r := range x.effects[step.Seq] {
+	for _, r := range joinWrites(x.effects[step.Seq]) {
 		i, last := slices.Index(sends, r), len(texts)-1
 		if reopens && (r.Kind == sim.KindWrite || r.Kind == sim.KindSync) {
 			continue
@@ -47,10 +48,26 @@ func (x *index) losesWritesOf(boot *sim.Record) bool {
 	})
 }
 
+// joinWrites makes one record of writes that continue each other.
+func joinWrites(effects []*sim.Record) (out []*sim.Record) {
+	isWrite := func(r *sim.Record) bool { return r.Kind == sim.KindWrite && r.Text == "" }
+	for _, r := range effects {
+		n := len(out) - 1
+		if n < 0 || !isWrite(r) || !isWrite(out[n]) || out[n].Type != r.Type || out[n].Due+sim.Time(out[n].K) != r.Due {
+			out = append(out, r)
+			continue
+		}
+		out[n] = new(*out[n])
+		out[n].K += r.K
+	}
+	return out
+}
+
 // appendEffect joins a sync with the write before it, and leaves out a repetition.
 func appendEffect(texts []string, text string) []string {
-	if n := len(texts) - 1; n >= 0 && strings.HasPrefix(text, "syncs ") && texts[n] == "writes"+text[len("syncs"):] {
-		texts, text = texts[:n], "writes and "+text
+	file, syncs := strings.CutPrefix(text, "syncs ")
+	if n := len(texts) - 1; n >= 0 && syncs && strings.HasPrefix(texts[n], "writes "+file+" (") {
+		texts, text = texts[:n], "writes and syncs"+texts[n][len("writes"):]
 	}
 	return slices.Compact(append(texts, text))
 }
@@ -73,14 +90,35 @@ func (x *index) effectText(r *sim.Record) string {
 	if name == `"directory"` {
 		name = "the directory"
 	}
-	if r.Kind == sim.KindWrite && r.K == 0 { // a rename, removal or truncation; the trace does not say which
-		return "changes the name or size of " + name
-	}
 	text = phrase.Of(r, name).Action()
+	if r.Kind == sim.KindWrite && r.Text == "" {
+		text += fmt.Sprintf(" (%s at offset %d)", english.Plural(int(r.K), "byte"), int64(r.Due))
+	}
+	if Overtaken(x.trace, r) != nil {
+		text += " before its sync has finished"
+	}
 	if r.Kind == sim.KindSync && x.slowSync(r) {
 		text += " (slow: takes " + span(r.Due-r.At) + ")"
 	}
 	return text
+}
+
+// Overtaken returns the sync of a file that is still under way when a record renames that file; nil if there is none.
+func Overtaken(t *sim.Trace, rename *sim.Record) *sim.Record {
+	if rename.Kind != sim.KindWrite || !strings.HasPrefix(rename.Text, "renames ") {
+		return nil
+	}
+	for seq := rename.Seq - 1; seq > 0; seq-- {
+		r := t.At(seq)
+		if r.Kind != sim.KindSync || r.Node != rename.Node || !strings.HasPrefix(rename.Text, fmt.Sprintf("renames %q ", t.NameOf(&r.Core))) {
+			continue
+		}
+		if r.Inc == rename.Inc && r.Fate == sim.Delivered && r.Due > rename.At {
+			return r
+		}
+		break
+	}
+	return nil
 }
 
 // sends are those of a step, in the order in which its code made them.

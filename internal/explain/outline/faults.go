@@ -9,6 +9,7 @@ import (
 	"distsim/faults"
 	"distsim/internal/describe/story"
 	"distsim/internal/describe/values"
+	"distsim/internal/explain/account"
 	"distsim/internal/plan/faultkind"
 	"distsim/internal/text/phrase"
 	"distsim/sim"
@@ -30,6 +31,7 @@ func (b *builder) addFaults() {
 			note = joined(note, b.dropped(all[i]), b.erased(all[i]))
 		}
 		b.add(cmp.Or(all[i].Send, record), text, joined(note, others[record]), ofFault)
+		b.addRenames(all[i])
 		b.addRestarts(all[i])
 		b.addDelayed(all[i])
 		b.addJumps(all[i])
@@ -180,6 +182,25 @@ func (b *builder) erased(f story.Fault) string {
 		return ""
 	}
 	return "the crash erased " + strings.Join(lost, ", and ")
+}
+
+// addRenames has a row for a rename that was ahead of the file's sync, if a crash of a fault has then erased data of that file.
+func (b *builder) addRenames(f story.Fault) {
+	for _, crash := range b.crashes(f) {
+		for seq := crash.Seq; seq > 0; seq-- {
+			r := b.trace.At(seq)
+			if r.Kind != sim.KindWrite || r.Node != crash.Node || r.Inc != crash.Inc {
+				continue
+			}
+			erases := func(e sim.Erased) bool {
+				return e.Crash == crash.Seq && strings.Contains(e.Words, fmt.Sprintf("to %q", b.trace.NameOf(&r.Core)))
+			}
+			if sync := account.Overtaken(b.trace, r); sync != nil && sync.Due >= crash.At && slices.ContainsFunc(b.trace.Erased, erases) {
+				b.add(seq, fmt.Sprintf("%v %s before its sync has finished", r.Node, r.Text), "", ofEffect)
+				break
+			}
+		}
+	}
 }
 
 // addRestarts says what the nodes that a fault has stopped lack afterwards, in their own words if they log any.

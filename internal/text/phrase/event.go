@@ -143,6 +143,9 @@ func (e Event) transfer(verb, loss string) string {
 
 // effect describes a disk operation or a random choice.
 func (e Event) effect() string {
+	if e.Kind == "write" && e.Text != "" { // a rename, removal or truncation
+		return e.Text
+	}
 	if e.Kind == "sync" && e.Fate == "lost" {
 		return explained("fails to sync "+e.Type, e.Text)
 	}
