@@ -309,6 +309,8 @@ func (t *Teller) struck(f *fault, subject string) moment {
 	switch {
 	case f.lasts > 0 && faultkind.Is(f.Kind, faultkind.Replaces): // which are not undone
 		notes = append(notes, "down for "+span(f.lasts))
+	case f.lasts > 0 && f.Kind == "straggler" && strings.HasSuffix(f.Words, "held back"):
+		notes = append(notes, t.held(f))
 	case f.lasts > 0:
 		notes = append(notes, "for "+span(f.lasts))
 	}
@@ -319,6 +321,24 @@ func (t *Teller) struck(f *fault, subject string) moment {
 	}
 	m.note = join2(strings.Join(notes, ", "), t.interrupted(f))
 	return m
+}
+
+// held says for how long a straggler holds its message, which may be sent long after the fault has begun.
+func (t *Teller) held(f *fault) string {
+	end := t.trace.At(f.ended)
+	var sends []*sim.Record
+	for r := end; r != nil && r.At == end.At; r = t.trace.At(r.Seq + 1) {
+		if send := t.trace.At(r.Cause); (r.Kind == sim.KindDeliver || r.Kind == sim.KindMiss) && send != nil && send.Due < r.At {
+			sends = append(sends, send)
+		}
+	}
+	if len(sends) != 1 || !strings.HasSuffix(f.Words, " is held back") {
+		return "for up to " + span(f.lasts)
+	}
+	if took := span(time.Duration(end.At - sends[0].At)); took != span(f.lasts) {
+		return fmt.Sprintf("sent at %s, it takes %s", phrase.Seconds(sends[0].At), took)
+	}
+	return "for " + span(f.lasts)
 }
 
 // span prints a duration to three digits or so.

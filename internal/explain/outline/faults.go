@@ -30,7 +30,7 @@ func (b *builder) addFaults() {
 		if !b.sockets { // their restarts say what was erased
 			note = joined(note, b.dropped(all[i]), b.erased(all[i]))
 		}
-		b.add(cmp.Or(all[i].Send, record), text, joined(note, others[record]), ofFault)
+		b.addFault(record, cmp.Or(all[i].Send, record), text, joined(note, others[record]))
 		b.addRenames(all[i])
 		b.addRestarts(all[i])
 		b.addDelayed(all[i])
@@ -64,8 +64,8 @@ func (b *builder) sample() (shown []uint64, others map[uint64]string) {
 // hiddenFaults counts the needed faults that have no step. If none was tested, any before the violation may be needed.
 func (b *builder) hiddenFaults(steps []story.Step) (n int) {
 	if b.needs.tested {
-		marked := slices.DeleteFunc(slices.Clone(steps), func(s story.Step) bool { return !s.Fault })
-		return max(b.needs.count-len(marked), 0)
+		shown := slices.DeleteFunc(slices.Clone(b.rows), func(r row) bool { return r.rank != ofFault })
+		return max(b.needs.count-len(shown), 0)
 	}
 	for _, f := range b.teller.Faults() {
 		shown := slices.ContainsFunc(steps, func(s story.Step) bool { return s.Record == f.Struck.Fault || s.Record == f.Send })
@@ -283,16 +283,16 @@ func (b *builder) journey(delivery *sim.Record) string {
 func (b *builder) addMishap(r *sim.Record, note string) {
 	kind := b.kindOf(r.Seq)
 	if r.Kind == sim.KindSync {
-		b.add(r.Seq, fmt.Sprintf("%v's sync of %q is %s", r.Node, b.trace.NameOf(&r.Core), kind), note, ofFault)
+		b.addFault(r.Seq, r.Seq, fmt.Sprintf("%v's sync of %q is %s", r.Node, b.trace.NameOf(&r.Core), kind), note)
 		return
 	}
 	for _, later := range b.trace.Records()[r.Seq:max(r.Seq, b.last)] {
 		if later.Kind == sim.KindDeliver && later.Cause == r.Seq && later.Seq != b.end().Record {
-			b.add(later.Seq, b.gets(&later), joined(b.journey(&later), b.changes(&later), note), ofFault)
+			b.addFault(r.Seq, later.Seq, b.gets(&later), joined(b.journey(&later), b.changes(&later), note))
 			return
 		}
 	}
-	b.add(r.Seq, fmt.Sprintf("%v's %s to %v is %s", r.Node, b.message(r), r.Peer, kind), note, ofFault)
+	b.addFault(r.Seq, r.Seq, fmt.Sprintf("%v's %s to %v is %s", r.Node, b.message(r), r.Peer, kind), note)
 }
 
 func (b *builder) typeOf(r *sim.Record) string {

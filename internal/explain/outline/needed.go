@@ -27,6 +27,7 @@ const (
 // needs is what reruns have shown about the faults of a run.
 type needs struct {
 	records []uint64        // of the faults that the outline names
+	marked  []uint64        // those of them that Story.Tested is about
 	planned map[uint64]bool // those of the plan's faults; the others are of the liveness check
 	twins   []*sim.Trace    // of runs without one of them
 
@@ -83,8 +84,11 @@ func (b *builder) test(o Options) needs {
 	for _, c := range named {
 		n.records = append(n.records, c.record)
 	}
-	n.unnamed = len(needed) - len(named)
+	n.unnamed, n.marked = len(needed)-len(named), n.records
 	n.tested, n.each, n.moved = true, complete && !t.open, t.moved
+	if n.pinned && (!n.each || len(needed) < len(all)) {
+		n.marked = t.indispensable(needed)
+	}
 	n.stop.test(b, t.only(needed), o)
 	if complete && len(needed) <= mostTwins && !b.result.Guests.Any() {
 		n.twins = t.twins(needed)
@@ -178,6 +182,21 @@ func (t *tester) least() (needed []cause, complete bool) {
 	return ddmin.Least(needed, t.over, t.fails)
 }
 
+// indispensable are the records of the causes without which the whole plan does not fail. A cause that a smaller plan
+// needs may not be one of them, since another can do the same.
+func (t *tester) indispensable(some []cause) (records []uint64) {
+	for _, c := range some {
+		if t.over() {
+			break
+		}
+		t.open = false
+		if others := slices.DeleteFunc(slices.Clone(t.all), func(x cause) bool { return x == c }); !t.fails(others) && !t.open {
+			records = append(records, c.record)
+		}
+	}
+	return records
+}
+
 // withoutBystanders leaves out the clock faults of clients that have no part in a violation between other clients. The
 // smallest plan may need such a fault to keep the order of requests. It stays if the whole plan needs it too.
 func (t *tester) withoutBystanders(needed []cause) []cause {
@@ -249,7 +268,9 @@ func (t *tester) twins(needed []cause) (all []*sim.Trace) {
 // sentence says what was tested, and what was not.
 func (n needs) sentence() string {
 	text := n.result()
-	if len(n.records) > mostFaults {
+	if len(n.records) > mostFaults && n.pinned {
+		text += " The outline has the last of each kind."
+	} else if len(n.records) > mostFaults {
 		text = strings.Replace(text, " (!)", "", 1) + " The outline has the last of each kind (!)."
 	}
 	if n.count > 0 && n.stop.words != "" && (!n.stop.tested || n.pinned && n.stop.needed) {
@@ -289,9 +310,9 @@ func (n needs) result() string {
 		return fmt.Sprintf("Not tested: which of the %d faults this needs.", n.count)
 	case n.pinned && n.count == 0:
 		return "Not tested: the plan fixes the order of events."
-	case n.pinned && !n.each:
-		return "Not tested: which of the faults (!) this needs. The plan also fixes the order of events."
-	case n.pinned && n.count == 1:
+	case n.pinned && len(n.marked) == 0:
+		return "Not tested: which of the faults this needs. The plan also fixes the order of events."
+	case n.pinned && len(n.marked) == 1:
 		return "Tested: without the fault (!) this does not happen. Not tested: whether it is enough in another order of events."
 	case n.pinned:
 		return "Tested: without any one of the faults (!) this does not happen. Not tested: whether they are enough in another order of events."

@@ -128,7 +128,8 @@ func (b *builder) steps() []story.Step {
 	}
 	slices.SortStableFunc(b.rows, func(x, y row) int { return cmp.Or(cmp.Compare(y.rank, x.rank), cmp.Compare(y.Record, x.Record)) })
 	var steps []story.Step
-	for _, r := range b.rows[:min(len(b.rows), mostRows)] {
+	b.rows = b.rows[:min(len(b.rows), mostRows)]
+	for _, r := range b.rows {
 		steps = append(steps, r.Step)
 	}
 	slices.SortFunc(steps, func(x, y story.Step) int { return cmp.Compare(x.Record, y.Record) })
@@ -159,7 +160,7 @@ func (b *builder) add(record uint64, text, note string, rank rank) {
 }
 
 func (b *builder) addStep(s story.Step, rank rank) {
-	s.Fault = rank == ofFault && b.needs.tested
+	s.Fault = false
 	if r := b.trace.At(s.Record); b.sockets && r.Kind == sim.KindBoot && r.Inc > 1 {
 		s.Note = b.restartNote(r)
 	}
@@ -170,6 +171,14 @@ func (b *builder) addStep(s story.Step, rank rank) {
 		b.rows = append(b.rows, row{s, rank})
 	case rank == ofFault:
 		b.rows[i] = row{s, rank}
+	}
+}
+
+// addFault makes a row of a record for a fault, which may have another record. It marks the row if the fault was tested.
+func (b *builder) addFault(fault, record uint64, text, note string) {
+	b.add(record, text, note, ofFault)
+	if i := slices.IndexFunc(b.rows, func(r row) bool { return r.Record == record && r.rank == ofFault }); i >= 0 {
+		b.rows[i].Fault = slices.Contains(b.needs.marked, fault)
 	}
 }
 

@@ -142,7 +142,7 @@ func TestManyFaultsHideNoKindAndAreCountedAlike(t *testing.T) {
 		pauses += fmt.Sprintf("  - {pause: {target: n2}, at: %dms, for: 10ms}\n", 10*n-5)
 	}
 	rows, steps := outlineAndSteps(t, watched(func(_ *sim.World, m *monitor) bool { return m.first == 10 }), schedule)
-	golden.InOrder(t, rows, "! 1", "n1 crashes (for 1ms; the crash erased", "n2's beat{N:9} to n1 is lost (after 8 more of this kind since 0.010s)", "of the 10 faults")
+	golden.InOrder(t, rows, "  1   0.005s  n1 crashes (for 1ms; the crash erased", "n2's beat{N:9} to n1 is lost (after 8 more of this kind since 0.010s)", "of the 10 faults")
 	golden.InOrder(t, steps, "10 faults")
 
 	rows, steps = outlineAndSteps(t, watched(func(w *sim.World, m *monitor) bool { return m.last == 1 && w.Now() > sim.Time(95*ms) }), pauses)
@@ -235,4 +235,17 @@ func TestTheClockOfAnotherClientStaysIfThePlanNeedsIt(t *testing.T) {
 	if !strings.Contains(rows, "clock of c1") || !strings.Contains(rows, "the 2 faults (!) are enough") {
 		t.Errorf("got\n%s\nwant the clock of c1 as one of two faults", rows)
 	}
+}
+
+// Either the crash or the loss keeps the first beat from arriving.
+func TestAFaultThatAnotherCanReplaceHasNoMark(t *testing.T) {
+	rows, _ := outlineAndSteps(t, watched(func(_ *sim.World, m *monitor) bool { return m.first == 3 }),
+		"faults:\n  - {crash: {target: n1}, at: 5ms, for: 10ms}\noverrides:\n"+ofBeat(1, "lost: true")+ofBeat(2, "lost: true"))
+	golden.InOrder(t, rows, "  1   0.010s  n2's beat{N:1} to n1 is lost", "! 2   0.020s  n2's beat{N:2} to n1 is lost", "Tested: without the fault (!) this")
+}
+
+func TestAHeldMessageShowsItsOwnDelay(t *testing.T) {
+	rows, steps := outlineAndSteps(t, watched(func(_ *sim.World, m *monitor) bool { return m.first == 2 && m.last == 1 }),
+		"faults:\n  - {straggler: {to: [n1]}, at: 1ms, for: 25ms}\n")
+	golden.InOrder(t, rows+steps, "is held back (sent at 0.010s, it takes 16ms)", "is held back (sent at 0.010s, it takes 16ms)")
 }
