@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"distsim/internal/describe/steps"
+	"distsim/internal/self"
 	"distsim/internal/text/phrase"
 	"distsim/sim"
 )
@@ -27,6 +28,7 @@ type Result struct {
 	Steps         map[uint64]Step
 	Latency, Sync time.Duration // the longest without a fault
 	Partial       bool          // the nodes were too large to be read whole
+	Custom        bool          // some server is not of a built-in protocol
 }
 
 // A Step is one call of a handler.
@@ -102,6 +104,7 @@ func (r *Reader) BeginStep(seq uint64, handler sim.Node, m sim.Message) bool {
 	} else if reflect.TypeOf(handler).Kind() == reflect.Pointer && !slices.Contains(n.parts, handler) {
 		n.parts = append(n.parts, handler)
 	}
+	r.Result.Custom = r.Result.Custom || r.latest.Node.IsServer() && !isBuiltIn(reflect.TypeOf(handler))
 	r.seq = 0
 	switch {
 	case !has(r.Steps, seq):
@@ -123,6 +126,14 @@ func (r *Reader) BeginStep(seq uint64, handler sim.Node, m sim.Message) bool {
 	}
 	r.Result.Steps[seq] = r.step // in case it panics
 	return true
+}
+
+func isBuiltIn(t reflect.Type) bool {
+	if t.Kind() == reflect.Pointer {
+		t = t.Elem()
+	}
+	pkg, own := strings.CutPrefix(t.PkgPath(), self.Prefix)
+	return own && (pkg == "sim" || strings.HasPrefix(pkg, "nodes") || strings.HasPrefix(pkg, "scenarios"))
 }
 
 // Send implements sim.Observer.

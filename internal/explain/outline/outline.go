@@ -8,7 +8,7 @@
 // Contents: needed.go which faults are needed · stop.go whether the servers that the liveness check stops are ·
 // faults.go their rows · events.go leaders, operations and earlier violations ·
 // states.go changes of state · guests.go the calls and log lines of programs with sockets ·
-// lag.go a new leader that is behind · text.go the layout.
+// stall.go the way into a stall · lag.go a new leader that is behind · text.go the layout.
 package outline
 
 import (
@@ -74,7 +74,8 @@ type builder struct {
 	names   *nodenames.Names
 	clocks  *wallclock.Clocks
 	values  values.Result
-	sockets bool // the messages of the trace are packets, which say little
+	stall   *stall // nil unless nodes of the user's own have stalled
+	sockets bool   // the messages of the trace are packets, which say little
 
 	last  uint64 // the record that completes the violation
 	needs needs
@@ -107,9 +108,15 @@ func (b *builder) end() story.Step { return b.summary.Steps[len(b.summary.Steps)
 
 // addHandlerRows collects the rows of a run whose messages are whole.
 func (b *builder) addHandlerRows() {
-	b.readValues()
+	stall := b.findStall()
+	b.readValues(stall)
 	b.addFaults()
 	b.addLeaders()
+	if b.values.Custom { // the summary knows the built-in protocols
+		b.stall = stall
+		b.addStall()
+		b.addRemovals()
+	}
 	b.addSummary()
 	b.addOperations()
 	b.addLastGrant()
@@ -185,7 +192,11 @@ func (b *builder) addFault(fault, record uint64, text, note string) {
 // addSummary takes over the steps of the summary. Its faults are guesses, which only count if none was tested.
 func (b *builder) addSummary() {
 	for _, s := range b.summary.Steps[:len(b.summary.Steps)-1] {
+		if b.stall != nil && strings.HasSuffix(s.Note, " still in it") { // a second holder is not the violation
+			s.Note = ""
+		}
 		switch r := b.trace.At(s.Record); {
+		case b.isRoutine(s):
 		case !b.needs.tested:
 			b.addStep(s, ofSummary)
 		case b.isPlanned(s.Record), r.Kind == sim.KindBoot && r.Inc == 1 && strings.HasSuffix(s.Text, " starts"):

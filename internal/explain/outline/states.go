@@ -21,10 +21,12 @@ var (
 	opaque    = lazyregexp.New(`\d{9}|^[0-9a-f]{8,16}$|bytes #|\d(ns|µs|ms|s)\b`) // a hash or a time
 	nested    = lazyregexp.New(`[[{][^][{}]*[]}]`)
 	snapshots = lazyregexp.New(`(?i)snap|checkpoint|compact`)
+	logs      = lazyregexp.New(`(?i)(log|entries)(\[|$)`)
 )
 
-// readValues repeats the run to read the fields of its nodes in the last steps, and at its restarts.
-func (b *builder) readValues() {
+// readValues repeats the run to read the fields of its nodes in the last steps, at its restarts, and on the way
+// into a stall, which may be nil.
+func (b *builder) readValues(s *stall) {
 	lastSteps := 300
 	if b.result.Plan.Calm { // it has probably been shrunk, so its nodes are small
 		lastSteps = 3000
@@ -40,7 +42,10 @@ func (b *builder) readValues() {
 			reader.Steps = append(reader.Steps, seq)
 		}
 	}
-	slices.Reverse(reader.Steps)
+	if s != nil {
+		reader.Steps = append(reader.Steps, s.wanted()...)
+	}
+	slices.Sort(reader.Steps)
 	if r, err := b.subject.Run(b.result.Plan, run.Options{Observer: reader}); err == nil && r.Hash == b.result.Hash {
 		b.values = reader.Result
 	}
@@ -54,9 +59,13 @@ func (b *builder) changesOf(r *sim.Record) (all []values.Change) {
 		}
 	}
 	if len(r.Fields) == 0 {
-		all = slices.Clone(b.values.Steps[r.Seq].Changes)
+		all = b.values.Steps[r.Seq].Changes
 	}
-	return slices.DeleteFunc(all, func(c values.Change) bool {
+	return withoutHashes(all)
+}
+
+func withoutHashes(all []values.Change) []values.Change {
+	return slices.DeleteFunc(slices.Clone(all), func(c values.Change) bool {
 		return (opaque.MatchString(c.From+" "+c.To) || opaque.MatchString(c.To)) && !goesBack(c)
 	})
 }
@@ -274,6 +283,29 @@ func (b *builder) itemState(c values.Change) string {
 		return "present"
 	}
 	return c.To
+}
+
+// addRemovals tells the last steps in which a server's log, by the name of its field, has lost an entry that the violation
+// names. It knows an entry by the ID of its operation, or else by any item.
+func (b *builder) addRemovals() {
+	const most = 3
+	items := b.items()
+	if ids := slices.DeleteFunc(slices.Clone(items), func(item string) bool { return !strings.Contains(item, "#") }); len(ids) > 0 {
+		items = ids
+	}
+	for seq, shown := b.last, 0; seq > 0 && shown < most && b.stall == nil; seq-- {
+		r, all := b.trace.At(seq), b.values.Steps[seq].Changes
+		removals := slices.DeleteFunc(slices.Clone(all), func(c values.Change) bool {
+			return !logs.MatchString(c.Field) || !slices.ContainsFunc(items, func(item string) bool {
+				keeps := func(x values.Change) bool { return logs.MatchString(x.Field) && causalslice.Mentions(x.To, item) }
+				return causalslice.Mentions(c.From, item) && !slices.ContainsFunc(all, keeps)
+			})
+		})
+		if len(removals) > 0 && r.Node.IsServer() {
+			b.addChange(r, removals, ofEffect)
+			shown++
+		}
+	}
 }
 
 // addSnapshots tells the last snapshot of each server that the violation names, by the names of its fields.

@@ -1,0 +1,219 @@
+package outline
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"distsim/checker"
+	"distsim/internal/describe/story"
+	"distsim/internal/describe/values"
+	"distsim/internal/lazyregexp"
+	"distsim/internal/text/english"
+	"distsim/internal/text/phrase"
+	"distsim/sim"
+)
+
+// A stall is what the trace says about the way into a violation of liveness. A step or a message is routine if
+// its kind also occurs in the second half of the time after the last fault.
+type stall struct {
+	middle  uint64 // the record with which that half begins
+	routine map[kind]bool
+	steps   []uint64    // the last ones of the stuck servers that are not routine, the latest first
+	message *sim.Record // the last send to one of them that is not routine, preferably a lost one; may be nil
+}
+
+// A kind is what steps or sends have in common if they differ only in their numbers.
+type kind struct {
+	record     sim.Kind
+	node, peer sim.NodeID // all clients count as one
+	typ        int32
+	word       string // the first of the message, which may be its real type
+	fields     string // of the View that the step changes
+}
+
+func kindOf(r *sim.Record) kind {
+	word, _, _ := strings.Cut(r.Text, " ")
+	k := kind{r.Kind, r.Node, min(r.Peer, sim.Client(1)), r.Type, digits.ReplaceAllString(word, ""), ""}
+	for _, f := range r.Fields {
+		k.fields += f.Name + " "
+	}
+	return k
+}
+
+var (
+	digits  = lazyregexp.New(`\d+`)
+	indices = lazyregexp.New(`\[[\d:]*\]$`)
+)
+
+// findStall returns nil for a violation of safety.
+func (b *builder) findStall() *stall {
+	const mostSteps = 50
+	stuck := slices.DeleteFunc(slices.Clone(b.finding.Nodes), sim.NodeID.IsClient)
+	if strings.Contains(b.finding.Detail, " has been stuck at position ") { // sim.AssertCatchUp names the leader too
+		stuck = stuck[:min(len(stuck), 1)]
+	} else if b.finding.Verdict != checker.Stalled {
+		return nil
+	}
+	s := &stall{middle: b.middle(), routine: map[kind]bool{}}
+	if len(stuck) == 0 {
+		stuck = b.result.Servers
+	}
+	talks := map[[2]sim.NodeID]bool{} // the first has reached the second in that half
+	var reached []sim.NodeID          // by a later message that is not routine
+	for seq := b.last; seq > 0 && len(s.steps) < mostSteps; seq-- {
+		r := b.trace.At(seq)
+		isStep := r.Kind == sim.KindDeliver || r.Kind == sim.KindTimer
+		switch {
+		case !r.Node.IsServer() || !isStep && r.Kind != sim.KindSend:
+		case seq >= s.middle:
+			s.routine[kindOf(r)] = true
+			if r.Kind == sim.KindDeliver && r.Peer != r.Node {
+				talks[[2]sim.NodeID{r.Peer, r.Node}] = true
+			}
+		case s.routine[kindOf(r)]:
+		case isStep && slices.Contains(stuck, r.Node):
+			s.steps = append(s.steps, seq)
+		case isStep || r.Copy != 0 || !slices.Contains(stuck, r.Peer) || !talks[[2]sim.NodeID{r.Node, r.Peer}]:
+		case !slices.Contains(reached, r.Peer):
+			reached = append(reached, r.Peer)
+			if s.message == nil || b.loss(s.message) == "" && b.loss(r) != "" {
+				s.message = r
+			}
+		}
+	}
+	return s
+}
+
+// middle is the first record in the second half of the time between the last fault or phase and the violation.
+func (b *builder) middle() uint64 {
+	end, seq := b.trace.At(b.last).At, b.last
+	for ; seq > 1; seq-- {
+		if r := b.trace.At(seq); r.At < end && (r.Kind == sim.KindFault || r.Kind == sim.KindHeal || r.Kind == sim.KindPhase) {
+			break
+		}
+	}
+	for half := (b.trace.At(seq).At + end) / 2; b.trace.At(seq).At < half; {
+		seq++
+	}
+	return seq
+}
+
+// outcome is the record in which a message arrives or is dropped; nil if there is none before the violation.
+func (b *builder) outcome(send *sim.Record) *sim.Record {
+	for seq := send.Seq; seq <= b.last && !send.Fate.Gone(); seq++ {
+		if r := b.trace.At(seq); r.Cause == send.Seq && (r.Kind == sim.KindDeliver || r.Kind == sim.KindMiss) {
+			return r
+		}
+	}
+	return nil
+}
+
+// loss says why a message has not arrived; "" if it has.
+func (b *builder) loss(send *sim.Record) string {
+	if r := b.outcome(send); r != nil {
+		return phrase.Of(r, "").Loss()
+	}
+	if send.Fate == sim.Cut {
+		return "cut off"
+	}
+	return phrase.Of(send, "").Loss()
+}
+
+// wanted are the steps whose fields the rows of a stall need.
+func (s *stall) wanted() []uint64 {
+	if s.message == nil {
+		return s.steps
+	}
+	return append(slices.Clip(s.steps), s.message.Cause)
+}
+
+// addStall tells the last change of the stuck servers, the last message to them, and the replies that have come too late since.
+func (b *builder) addStall() {
+	if b.stall == nil {
+		return
+	}
+	b.addLateReplies(b.addLastChange())
+	send := b.stall.message
+	if send == nil {
+		return
+	}
+	last := fmt.Sprintf("the last new message to %v", send.Peer)
+	switch arrival, why := b.outcome(send), b.loss(send); {
+	case why != "":
+		text := fmt.Sprintf("%v's %s to %v does not arrive", send.Node, b.message(send), send.Peer)
+		b.add(cmp.Or(arrival, send).Seq, text, joined(why, last, b.stateAbout(send)), ofEffect)
+	case arrival != nil:
+		b.add(arrival.Seq, b.gets(arrival), joined(last, b.changes(arrival)), ofSummary)
+	}
+}
+
+// addLastChange tells the last step that has changed fields which the routine leaves alone. It returns its record, or 0.
+func (b *builder) addLastChange() uint64 {
+	name := func(c values.Change) string { return indices.ReplaceAllString(c.Field, "") }
+	routine := map[string]bool{}
+	for seq := b.stall.middle; seq <= b.last; seq++ {
+		r := b.trace.At(seq)
+		for _, f := range r.Fields {
+			routine[r.Node.String()+lastName(f.Name)] = true
+		}
+		for _, c := range b.values.Steps[seq].Changes {
+			routine[r.Node.String()+name(c)] = true
+		}
+	}
+	for _, seq := range b.stall.steps {
+		r := b.trace.At(seq)
+		isRoutine := func(c values.Change) bool { return routine[r.Node.String()+name(c)] }
+		changes := slices.DeleteFunc(b.changesOf(r), isRoutine)
+		if len(changes) == 0 {
+			changes = slices.DeleteFunc(withoutHashes(b.values.Steps[seq].Changes), isRoutine)
+		}
+		if len(changes) > 0 {
+			text := fmt.Sprintf("%v: %s", r.Node, listed(changes, values.Change.String))
+			b.add(seq, text, joined(b.occasion(r, b.message), "the last change before the stall"), ofEffect)
+			return seq
+		}
+	}
+	return 0
+}
+
+// addLateReplies tells the first reply after a record that a client was no longer waiting for, if such replies go on.
+func (b *builder) addLateReplies(since uint64) {
+	var late []*sim.Record
+	for seq := since + 1; seq <= b.last; seq++ {
+		if r := b.trace.At(seq); r.Kind == sim.KindMiss && r.Fate == sim.Late && r.Node.IsClient() {
+			late = append(late, r)
+		}
+	}
+	if len(late) < 2 || late[len(late)-1].Seq < b.stall.middle {
+		return
+	}
+	send := b.trace.At(late[0].Cause)
+	text := fmt.Sprintf("%v's %s reaches %v after its call has ended", send.Node, b.message(send), send.Peer)
+	b.add(late[0].Seq, text, english.Count(len(late)-1, "more reply is", "more replies are")+" too late as well", ofEffect)
+}
+
+// stateAbout has what the step of a send has changed in its entries for the receiver, such as next[n2] or Progress[2].State.
+func (b *builder) stateAbout(send *sim.Record) string {
+	var about []values.Change
+	for _, c := range b.values.Steps[send.Cause].Changes {
+		key := max(strings.Index(c.Field, fmt.Sprintf("[%v]", send.Peer)), strings.Index(c.Field, fmt.Sprintf("[%d].", send.Peer.Ordinal())))
+		if key >= 0 {
+			c.Field = lastName(c.Field[:key]) + c.Field[key:]
+		}
+		if key >= 0 || strings.Contains(c.To, send.Peer.String()+":") {
+			about = append(about, c)
+		}
+	}
+	if len(about) == 0 {
+		return ""
+	}
+	return fmt.Sprintf("%v: %s", send.Node, listed(about, values.Change.String))
+}
+
+// isRoutine reports whether a step of the summary is only one of those that a server repeats in a stall.
+func (b *builder) isRoutine(s story.Step) bool {
+	bare := strings.Contains(s.Text, " changes from ") || strings.Contains(s.Text, " receives from ")
+	return b.stall != nil && s.Record >= b.stall.middle && bare
+}
