@@ -208,7 +208,7 @@ type huntCell struct {
 
 // builtGo stands in for go, so that simctl need not link this executable again.
 const builtGo = `#!/bin/sh
-[ "$1" = list ] && exec echo distsim/cmd/simctl/cli "$PWD"
+[ "$1" = list ] && exec printf '{"ImportPath": "distsim/cmd/simctl/cli", "Dir": "%s"}' "$PWD"
 while [ "$1" != -run ]; do shift || exit; done
 ` + asSimctl + `= exec "$BUILT_TEST" -test.run "$2"
 `
