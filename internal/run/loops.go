@@ -13,7 +13,7 @@ import (
 	"distsim/sim"
 )
 
-// Long exchanges are a storm once their count has risen loopRises times without falling, and one pair of nodes has loopsOfPair.
+// Long exchanges are a storm once their count at the busiest pair of nodes has risen loopRises times without falling, to loopsOfPair.
 const (
 	loopRises   = 8
 	loopsOfPair = 64
@@ -30,7 +30,7 @@ type loopWatch struct {
 
 	step, record uint64 // of the latest count
 	pending      int    // events, at that count
-	exchanges    int    // likewise
+	exchanges    int    // of the busiest pair, at that count
 	rises        int
 }
 
@@ -44,8 +44,11 @@ func (l *loopWatch) look(w *sim.World, step uint64) {
 	if !l.enabled || step-l.step < kernel.LongExchange*uint64(min(pending, l.pending)) || len(w.Internals().Guests()) > 0 {
 		return
 	}
-	exchanges := 0
-	w.Internals().LongExchanges(l.record, func(_, _ uint32, _ int32) { exchanges++ })
+	exchanges, ofPair := 0, map[nodePair]int{}
+	w.Internals().LongExchanges(l.record, func(from, to uint32, _ int32) {
+		ofPair[pairOf(from, to)]++
+		exchanges = max(exchanges, ofPair[pairOf(from, to)])
+	})
 	if exchanges < l.exchanges {
 		l.rises = 0
 	}

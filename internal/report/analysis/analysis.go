@@ -129,18 +129,25 @@ func Run(s reduce.Subject, failed *run.Result, o Options) (*Result, error) {
 	needed := r.Why.Account == nil || !o.TextOnly || o.Shown != nil
 	o.Rank = o.Rank && overrun == "" && needed
 	overrun = cmp.Or(overrun, r.rank(s, o))
-	if certifyLast && !o.Stop() {
+	r.noteUnfinished(cutShort, overrun, o)
+	if !certifyLast {
+		return r, nil
+	}
+	if overrun = ""; !o.Stop() {
 		steps.Explain, steps.Certify = false, true
 		certified, err := analyze()
 		if err != nil {
 			return nil, err
 		}
 		r.Plan = certified.Plan
-		r.Unfinished.Baseline(cmp.Or(later.guard.Reason(), o.whyLate()))
-	} else if certifyLast {
-		r.Unfinished.Baseline(o.whyLate())
+		overrun = later.guard.Reason()
+	} else if plan.Expect != nil {
+		r.Plan.Expect.Seeds = plan.Expect.Seeds // simctl fixed can still run the seed that has failed
 	}
-	r.noteUnfinished(cutShort, overrun, o)
+	if o.Stop() {
+		overrun = reason(o.LaterStopped)
+	}
+	r.Unfinished.Baseline(overrun)
 	return r, nil
 }
 

@@ -30,7 +30,7 @@ func TestWhatAnInterruptLeaves(t *testing.T) {
 		{name: "baseline first, before the ranking", baseline: true, noted: true},
 		{name: "baseline first, after the ranking", afterRanking: true, ranked: true, baseline: true},
 		{name: "ranking first, before it", rankFirst: true, noted: true},
-		{name: "ranking first, after it", rankFirst: true, afterRanking: true, ranked: true},
+		{name: "ranking first, after it", rankFirst: true, afterRanking: true, ranked: true, noted: true},
 	} {
 		stopped := false
 		stop := func() bool { return stopped }

@@ -41,7 +41,7 @@ func MeasureSeeds(s reduce.Subject, p faults.Plan, property string, o Options) *
 	if p.Expect == nil || p.Expect.Seeds == nil {
 		return nil
 	}
-	if hasRecipe(p) && o.Stop != nil && o.Stop() {
+	if o.Stop != nil && o.Stop() {
 		return p.Expect.Seeds
 	}
 	x, err := newSampler(s, p, property, o)
@@ -64,6 +64,9 @@ func MeasureSeeds(s reduce.Subject, p faults.Plan, property string, o Options) *
 		}
 	}
 	x.count(sample{plan: func(i int) faults.Plan { return seeded(p, known[i]) }, runs: len(known), failed: note})
+	if x.cutShort { // those that have not run again did not pass
+		return p.Expect.Seeds
+	}
 	first := sample{plan: func(i int) faults.Plan { return nthSeed(p, uint64(1+i)) }, runs: mostSeeds, broken: fewFailures, records: baselineRecords, failed: note}
 	switch sure := Enough(p.Expect.Near) > 0; {
 	case x.result.Guests.Any() && sure:

@@ -41,7 +41,7 @@ type sprout struct {
 
 // grow reports whether it has found the failure within a budget.
 func (x *simplifier) grow(s *stager, budget uint64) bool {
-	if x.whole.bounds.Script || x.best.Size().Faults == 0 {
+	if x.whole.bounds.Script || x.best.Size().Faults == 0 || len(x.failing.Servers) == 0 {
 		return false
 	}
 	g := newGrower(x, s)
@@ -59,7 +59,7 @@ func newGrower(x *simplifier, s *stager) *grower {
 	if !ok {
 		return g
 	}
-	points, violated := pointsOf(x.failing.Trace), x.best.Seen.At
+	points, violated := pointsOf(x.failing.Trace), found(x.failing, x.whole.property).At
 	if text, measured := plan.Param("timeout"); measured {
 		timeout, _ := time.ParseDuration(text)
 		g.unit = max(timeout, 16*time.Millisecond)

@@ -31,6 +31,9 @@ func Minimize(s Subject, failing *run.Result, property string, count FaultCount,
 	}
 	o.Budget = cmp.Or(o.Budget, shrink.DefaultBudget(false))
 	m := &minimizer{judge: newJudge(s, failing, property), count: count, o: o, given: failing.Plan.Quotas}
+	m.o.Stop = func() bool {
+		return o.Stop != nil && o.Stop() || m.hurried || m.fewFaults != nil && m.hurries(&m.fewFaults.Found)
+	}
 	first := m.consider(failing.Plan, nil)
 	if first == nil {
 		return shrink.Found{Plan: failing.Plan}, shrink.ErrHolds
@@ -57,7 +60,7 @@ func Minimize(s Subject, failing *run.Result, property string, count FaultCount,
 	if m.fewFaults != nil && m.fewFaults != m.best {
 		f.Unpinned = &m.fewFaults.Found
 	}
-	f.Stopped, f.Another = m.stopped() || m.hurried && !IsPlain(f.Plan), m.alike != anomaly
+	f.Stopped, f.Another = m.hurried || o.Stop != nil && o.Stop(), m.alike != anomaly
 	f.CutShort = f.Stopped || m.starved || !m.converged && (f.Steps > 2*short || f.Steps == stepsBefore)
 	return f, nil
 }
@@ -110,7 +113,7 @@ type failure struct {
 	run *run.Result
 }
 
-func (m *minimizer) stopped() bool { return m.o.Stop != nil && m.o.Stop() }
+func (m *minimizer) stopped() bool { return m.o.Stop() }
 
 // hurries reports whether the search should end with a failure: time is short, and an outline can test all its faults.
 func (m *minimizer) hurries(f *shrink.Found) bool {

@@ -37,6 +37,7 @@ var realFunctions = []struct {
 	{"net/http", "Get Post ListenAndServe", realNetwork},
 	{"math/rand", "Int Intn Int31 Int31n Int63 Int63n Uint32 Uint64 Float32 Float64 ExpFloat64 NormFloat64 Perm Shuffle Read", realRandom},
 	{"math/rand/v2", "N Int IntN Int32 Int32N Int64 Int64N Uint UintN Uint32 Uint32N Uint64 Uint64N Float32 Float64 ExpFloat64 NormFloat64 Perm Shuffle", realRandom},
+	{"crypto/rand", "Prime", realRandom}, // it ignores its reader
 }
 
 // kindOf says which mistake the use of a function is, if any.
