@@ -40,7 +40,7 @@ func TestMutantsOfAnotherModule(t *testing.T) {
 	if err := os.CopyFS(folder, os.DirFS("testdata/sample")); err != nil {
 		t.Fatal(err)
 	}
-	write(t, filepath.Join(folder, "go.mod"), "module sample\n\ngo 1.26\n")
+	write(t, filepath.Join(folder, "go.mod"), "module sample\n\ngo 1.27\n")
 	o := options{folder: folder, test: "TestSample", files: []string{"sample.go"}, switches: "bug", state: t.TempDir(), cpuSeconds: 1}
 	check := func(want string) {
 		t.Helper()

@@ -9,7 +9,7 @@ import (
 func TestACallThatWindowsLacksIsFound(t *testing.T) {
 	dir := t.TempDir()
 	if err := os.CopyFS(dir, fstest.MapFS{
-		"go.mod":    {Data: []byte("module m\ngo 1.26\n")},
+		"go.mod":    {Data: []byte("module m\ngo 1.27\n")},
 		"m_test.go": {Data: []byte(`package m; import "syscall"; func f() { syscall.Mkfifo("", 0) }`)},
 	}); err != nil {
 		t.Fatal(err)

@@ -19,7 +19,7 @@ jobs:
     timeout-minutes: 90
     container:
       # As root on Debian, the gate installs the programs that it needs.
-      image: golang:1.26-bookworm
+      image: golang:1.27-bookworm
       options: --init --cap-add SYS_PTRACE
     steps:
       - uses: actions/checkout@v7
@@ -27,8 +27,18 @@ jobs:
           fetch-depth: 0 # some checks read the commits of old releases
           persist-credentials: false
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: apt-get update && apt-get install -y --no-install-recommends nodejs npm
-      - run: bash .ci/run
+      # Debian's compilers are too old.
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          environment-name: gate
+          create-args: -c conda-forge python=3.15 nodejs=26 openjdk=25 gcc=16 gxx=16
+      - uses: dtolnay/rust-toolchain@master
+        with:
+          toolchain: "1.100"
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: 3.10.3
+      - run: micromamba run -n gate bash .ci/run
 
   # Guests run only on Linux. The quick tests of everything else need only Go.
   portable:

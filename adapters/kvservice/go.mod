@@ -1,6 +1,6 @@
 module distsim/adapters/kvservice
 
-go 1.26.0
+go 1.27.0
 
 require (
 	distsim v0.0.0
@@ -11,7 +11,7 @@ require (
 require (
 	github.com/anishathalye/porcupine v1.3.1 // indirect
 	github.com/goccy/go-yaml v1.19.2 // indirect
-	golang.org/x/text v0.43.0 // indirect
+	golang.org/x/text v0.45.0 // indirect
 	pgregory.net/rapid v1.3.0 // indirect
 )
 

@@ -23,7 +23,7 @@ func pure() (sys.Timespec, string) { return sys.NsecToTimespec(1), sys.Errno(2).
 `
 	dir := t.TempDir()
 	err := os.CopyFS(dir, fstest.MapFS{
-		"go.mod":                               {Data: []byte("module distsim\ngo 1.26\n")},
+		"go.mod":                               {Data: []byte("module distsim\ngo 1.27\n")},
 		"internal/guests/system/linux/unix.go": {Data: []byte(source)},
 		"internal/guests/tracer/unix.go":       {Data: []byte(source)},
 	})

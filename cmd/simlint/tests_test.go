@@ -43,7 +43,7 @@ func TestProtocolInATestFile(t *testing.T) {
 	}
 	inModule(t, "package p\n")
 	for name, text := range map[string]string{
-		"go.mod":    "module example.com/p\n\ngo 1.26\n\nrequire distsim v0.0.0\n\nreplace distsim => " + root + "\n",
+		"go.mod":    "module example.com/p\n\ngo 1.27\n\nrequire distsim v0.0.0\n\nreplace distsim => " + root + "\n",
 		"go.sum":    string(sums),
 		"p_test.go": protocolInATest,
 	} {

@@ -23,7 +23,7 @@ func TestGoTestReusesOnlyAPassThatIsUpToDate(t *testing.T) {
 	outside := filepath.Join(dir, "outside")
 	must(t, os.CopyFS(dir, fstest.MapFS{
 		"outside/main.go":     {Data: []byte("before")},
-		"deep/m/go.mod":       {Data: []byte("module m\n\ngo 1.26\n")},
+		"deep/m/go.mod":       {Data: []byte("module m\n\ngo 1.27\n")},
 		"deep/m/testcache.go": {Data: source},
 		"deep/m/m_test.go": {Data: []byte(`package testcache
 			import "testing"

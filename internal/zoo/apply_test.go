@@ -14,7 +14,7 @@ import (
 func source(t *testing.T, text string) string {
 	t.Helper()
 	root := t.TempDir()
-	for name, text := range map[string]string{"go.mod": "module example.org/mod\n\ngo 1.26\n", "pkg/a.go": text} {
+	for name, text := range map[string]string{"go.mod": "module example.org/mod\n\ngo 1.27\n", "pkg/a.go": text} {
 		file := filepath.Join(root, name)
 		if err := os.MkdirAll(filepath.Dir(file), 0o777); err != nil {
 			t.Fatal(err)

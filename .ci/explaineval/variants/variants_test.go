@@ -112,7 +112,7 @@ func TestEachBugBehavesAsItsPatch(t *testing.T) {
 func runModule(t *testing.T, files map[string][]byte) string {
 	t.Helper()
 	files["main.go"] = []byte(driver)
-	files["go.mod"] = fmt.Appendf(nil, "module merged\ngo 1.26.0\nrequire distsim v0.0.0\nreplace distsim => %q\n", must(filepath.Abs("../../..")))
+	files["go.mod"] = fmt.Appendf(nil, "module merged\ngo 1.27.0\nrequire distsim v0.0.0\nreplace distsim => %q\n", must(filepath.Abs("../../..")))
 	dir := t.TempDir()
 	if err := os.Mkdir(filepath.Join(dir, "p"), 0o777); err != nil {
 		t.Fatal(err)

@@ -261,6 +261,6 @@ func containerCommand(args []string, bin string) string {
 			words[i+1] = sources
 		}
 	}
-	line := `docker run --rm -v "$PWD":/src -v distsim-cache:/root/.cache -w /src golang:1.26 sh -c 'go build -C distsim -buildvcs=false -o /bin/simctl ./cmd/simctl && exec simctl "$@"' -`
+	line := `docker run --rm -v "$PWD":/src -v distsim-cache:/root/.cache -w /src golang:1.27 sh -c 'go build -C distsim -buildvcs=false -o /bin/simctl ./cmd/simctl && exec simctl "$@"' -`
 	return line + " " + shell.Join(words...)
 }

@@ -53,7 +53,7 @@ func TestSweepSignalsLeaveNothingBehind(t *testing.T) {
 	signal.Notify(hangups, syscall.SIGHUP) // or under nohup, simctl would ignore it too
 	defer signal.Stop(hangups)
 	module := fixtureIn(t, t.TempDir())
-	module.write("go.mod", "module example.com/idle\n\ngo 1.26\n")
+	module.write("go.mod", "module example.com/idle\n\ngo 1.27\n")
 	module.write("main.go", "package main\n\nfunc main() {}\n")
 	module.write("main_test.go", "package main\n\nimport \"testing\"\n\nfunc TestIdle(*testing.T) {}\n")
 	commands := []string{"run --test ..TestIdle", "exercise check", "stress .", "maelstrom test -w echo --bin .", "site out", "zoo 24", "zoo 24 --build buggy"}

@@ -32,7 +32,7 @@ func TestSweepSourcesWhereTheProgramWasBuilt(t *testing.T) {
 func dependentModule(t *testing.T) *invocation {
 	testlevel.Costly(t)
 	proxy, in := fixtureIn(t, t.TempDir()), fixtureIn(t, t.TempDir())
-	const mod = "module distsim\n\ngo 1.26\n"
+	const mod = "module distsim\n\ngo 1.27\n"
 	var archive bytes.Buffer
 	z := zip.NewWriter(&archive)
 	for name, text := range map[string]string{
@@ -49,7 +49,7 @@ func dependentModule(t *testing.T) *invocation {
 	proxy.write(version+".zip", archive.String())
 	proxy.write(version+".mod", mod)
 	proxy.write(version+".info", `{"Version":"v1.0.0"}`)
-	in.write("go.mod", "module example.org/app\n\ngo 1.26\n\nrequire distsim v0.0.0\n\nreplace distsim => example.org/distsim v1.0.0\n")
+	in.write("go.mod", "module example.org/app\n\ngo 1.27\n\nrequire distsim v0.0.0\n\nreplace distsim => example.org/distsim v1.0.0\n")
 	in.env = []string{"GOPROXY=file:///" + strings.TrimPrefix(filepath.ToSlash(proxy.dir), "/"), "GOSUMDB=off", "GOPRIVATE=", "GONOPROXY=",
 		"GOMODCACHE=" + t.TempDir(), "GOFLAGS=-modcacherw"}
 	download := exec.Command("go", "mod", "download", self.Module)

@@ -65,7 +65,7 @@ func zooOf(t *testing.T) string {
 	testlevel.Costly(t)
 	dir := t.TempDir()
 	for name, text := range map[string]string{
-		"go.mod":                          "module example.org/aviary\n\ngo 1.26\n",
+		"go.mod":                          "module example.org/aviary\n\ngo 1.27\n",
 		"main.go":                         aviary,
 		"testdata/zoo/1-forgets.patch":    strings.Replace(bird("5", "durable", "false"), "Zoo: 9", "Zoo: 1", 1),
 		"testdata/zoo/2-harmless.patch":   strings.Replace(bird("0", "durable", "false"), "Zoo: 9", "Zoo: 2", 1),
@@ -264,7 +264,7 @@ func TestZooOutsideACheckout(t *testing.T) {
 	}
 	refuses(t, in.run("zoo", "24", "--root", "."), "change into a checkout")
 
-	in.write("go.mod", "module example.org/own\n\ngo 1.26\n")
+	in.write("go.mod", "module example.org/own\n\ngo 1.27\n")
 	if own := in.run("zoo"); own.code != 0 || !strings.Contains(own.stdout, "coord-amnesia") {
 		t.Errorf("in another module: exit %d\n%s%s", own.code, own.stdout, own.stderr)
 	}

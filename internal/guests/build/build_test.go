@@ -20,7 +20,7 @@ func module(t testing.TB, files map[string]string) string {
 		t.Skip(err)
 	}
 	dir := t.TempDir()
-	files["go.mod"] = "module example.com/m\n\ngo 1.26\n"
+	files["go.mod"] = "module example.com/m\n\ngo 1.27\n"
 	for name, text := range files {
 		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o666); err != nil {
 			t.Fatal(err)
@@ -58,7 +58,7 @@ func TestAntithesisSDKThatNeedsCgoIsDisabled(t *testing.T) {
 			"doc.go": "package assert\n",
 		})
 		dir := module(t, map[string]string{"a.go": "package main\nimport _ \"" + antithesisSDK + "/assert\"\nfunc main() {}\n"})
-		mod := fmt.Sprintf("module example.com/m\ngo 1.26\nrequire %s/assert v0.4.3\nreplace %[1]s/assert => %q\n", antithesisSDK, sdk)
+		mod := fmt.Sprintf("module example.com/m\ngo 1.27\nrequire %s/assert v0.4.3\nreplace %[1]s/assert => %q\n", antithesisSDK, sdk)
 		if err := os.WriteFile(filepath.Join(dir, "go.mod"), []byte(mod), 0o666); err != nil {
 			t.Fatal(err)
 		}

@@ -33,7 +33,7 @@ func publish(t *testing.T, proxy, path, version, requires string) {
 }
 
 func TestAnotherVersionOfADependency(t *testing.T) {
-	const mod = "module example.com/m\n\ngo 1.26\n\nrequire (\n\texample.com/lib v1.2.0\n\texample.com/other v1.0.0\n)\n"
+	const mod = "module example.com/m\n\ngo 1.27\n\nrequire (\n\texample.com/lib v1.2.0\n\texample.com/other v1.0.0\n)\n"
 	dir := module(t, map[string]string{"a.go": "package main\nimport (_ \"example.com/lib\"; _ \"example.com/other\")\nfunc main() {}\n"})
 	if err := os.WriteFile(filepath.Join(dir, "go.mod"), []byte(mod), 0o666); err != nil {
 		t.Fatal(err)

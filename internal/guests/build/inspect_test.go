@@ -29,8 +29,8 @@ func TestGoTestLearnsOfSourcesInOtherModules(t *testing.T) {
 	}
 	root := t.TempDir()
 	err := os.CopyFS(root, fstest.MapFS{
-		"e2e/go.mod":        {Data: []byte("module e2e\ngo 1.26\nrequire svc v0.0.0\nreplace svc => ../svc\n")},
-		"svc/go.mod":        {Data: []byte("module svc\ngo 1.26\n")},
+		"e2e/go.mod":        {Data: []byte("module e2e\ngo 1.27\nrequire svc v0.0.0\nreplace svc => ../svc\n")},
+		"svc/go.mod":        {Data: []byte("module svc\ngo 1.27\n")},
 		"svc/main.go":       {Data: []byte("package main\nfunc main() {}\n")},
 		"svc/guest.go":      {Data: []byte("//go:build " + guestTag + "\n\npackage main\nimport _ \"svc/tagged\"\n")},
 		"svc/tagged/lib.go": {Data: []byte("package tagged\n")},

@@ -30,7 +30,7 @@ func checkPlatform(system, arch string) error {
 		return nil
 	}
 	return unsupported(fmt.Sprintf(`guests run on linux/amd64 and linux/arm64, not on %s/%s; run the test in a container, from the folder `+
-		`that holds your module and distsim: docker run --rm -v "$PWD":/src -w /src/YOUR-MODULE golang:1.26 go test ./...`, system, arch))
+		`that holds your module and distsim: docker run --rm -v "$PWD":/src -w /src/YOUR-MODULE golang:1.27 go test ./...`, system, arch))
 }
 
 // A toolchain is the go command that a folder selects, prepared for building guests.

@@ -113,12 +113,12 @@ func TestFaultsLeaveOperationsUnknown(t *testing.T) {
 
 func TestMalformedLinesAreErrorsOfTheTest(t *testing.T) {
 	for script, want := range map[string]string{
-		`echo hello >>$h`:                  "the test has a mistake: sh on c1 wrote `hello` to $SIM_HISTORY, but that is not JSON",
-		`printf %s "$a" >>$h`:              "wrote `{\"process\":0,\"type\":\"invoke\",` to $SIM_HISTORY, but that is not JSON",
-		`echo "$ok" >>$h`:                  "but the process 0 has no open operation",
-		`line 0 invoke a; line 0 invoke b`: "but the process 0 has not completed its a(); record ok, fail or info first",
-		`line 0 invoke a; line 0 ok b`:     "but the open operation of the process 0 is a()",
-		`line 0 invoke submit`:             "but the value of submit must be the id",
+		`echo hello >>$h`:                                         "the test has a mistake: sh on c1 wrote `hello` to $SIM_HISTORY, but that is not JSON",
+		`printf %s "$a" >>$h`:                                     "wrote `{\"process\":0,\"type\":\"invoke\",` to $SIM_HISTORY, but that is not JSON",
+		`echo "$ok" >>$h`:                                         "but the process 0 has no open operation",
+		`line 0 invoke a; line 0 invoke b`:                        "but the process 0 has not completed its a(); record ok, fail or info first",
+		`line 0 invoke a; line 0 ok b`:                            "but the open operation of the process 0 is a()",
+		`line 0 invoke submit`:                                    "but the value of submit must be the id",
 		`line 0 invoke effects; line 0 ok effects '"value":null'`: "but effects must return a list",
 		`head -c 1100000 /dev/zero | tr '\0' x >>$h`:              "xx`… to $SIM_HISTORY, but a line may have at most 1 MiB",
 	} {

@@ -44,7 +44,7 @@ const (
 	AssemblyFlags = "-asmflags=golang.org/x/sys/unix=-D=·SyscallNoError=·simUnused -D=·RawSyscallNoError=·simUnusedRaw"
 )
 
-// Supported returns an error unless the patches are made for a version of Go, such as go1.26.8.
+// Supported returns an error unless the patches are made for a version of Go, such as go1.27.5.
 func Supported(goVersion string) error {
 	if slices.Contains(Versions, version.Lang(goVersion)) {
 		return nil

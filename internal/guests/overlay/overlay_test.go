@@ -66,8 +66,8 @@ func TestWriteLeavesNoOverlayForAnotherLibrary(t *testing.T) {
 
 func TestSupportedVersions(t *testing.T) {
 	for version, ok := range map[string]bool{
-		"go1.26.0": true, "go1.26.8": true, "go1.27rc1": true, "go1.26.1-X:nodwarf5": true,
-		"go1.25.3": false, "go1.24.0": false, "go1.99.0": false, "devel": false,
+		"go1.27.0": true, "go1.27.5": true, "go1.27rc1": true, "go1.27.1-X:nodwarf5": true,
+		"go1.26.8": false, "go1.24.0": false, "go1.99.0": false, "devel": false,
 	} {
 		if err := Supported(version); (err == nil) != ok || err != nil && !strings.Contains(err.Error(), "GOTOOLCHAIN") {
 			t.Errorf("Supported(%s) = %v", version, err)

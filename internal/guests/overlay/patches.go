@@ -7,7 +7,7 @@ import (
 )
 
 // Versions are the releases of Go that the patches are tested with. docs/extending.md says how to add one.
-var Versions = []string{"go1.26", "go1.27"}
+var Versions = []string{"go1.27"}
 
 // programWaits are the runtime's reasons for which a goroutine passes the baton on. With any other it
 // waits for the runtime itself, and keeps it.

@@ -37,7 +37,7 @@ func TestTheWaysToMountCommands(t *testing.T) {
 		"test/v1/main/helper_dir/anytime_never":    "",
 		"test/v1/main/__pycache__/anytime_a.pyc":   "",
 		"test/v1/helper_shared/parallel_driver_no": "",
-		"scripts/b.sh": shebang + "echo b",
+		"scripts/b.sh":                             shebang + "echo b",
 	})
 	for name, pairs := range map[string][]string{
 		"a template": {"test/v1/main", "main"},

@@ -3,6 +3,7 @@ package maelstrom
 import (
 	"bytes"
 	"encoding/json"
+	"encoding/json/jsontext"
 	"errors"
 	"fmt"
 	"maps"
@@ -11,8 +12,6 @@ import (
 	"strings"
 	"sync"
 	"unicode"
-
-	"github.com/go-json-experiment/json/jsontext"
 
 	"distsim/sim"
 )

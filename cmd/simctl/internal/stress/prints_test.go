@@ -17,7 +17,7 @@ import (
 func openSource(t *testing.T, source []byte) *Package {
 	t.Helper()
 	dir := t.TempDir()
-	for name, text := range map[string][]byte{"go.mod": []byte("module example.com/prints\ngo 1.26\n"), "prints_test.go": source} {
+	for name, text := range map[string][]byte{"go.mod": []byte("module example.com/prints\ngo 1.27\n"), "prints_test.go": source} {
 		must(name, os.WriteFile(filepath.Join(dir, name), text, 0o666))(t)
 	}
 	p := must(Find(t.Context(), dir, []string{"."}, Options{Timeout: time.Minute}))(t)[0]

@@ -14,7 +14,7 @@ func TestSourceThatCannotBeParsedIsRefused(t *testing.T) {
 	dir := t.TempDir()
 	files := fstest.MapFS{}
 	for name, text := range map[string]string{
-		"go.mod":           "module m\n\ngo 1.26\n",
+		"go.mod":           "module m\n\ngo 1.27\n",
 		"labrpc/rpc.go":    "package labrpc\n",
 		"newer/newer.go":   "package newer\n\nfunc F() { _ = true ? 1 : 2 }\n",
 		"lab/lab_test.go":  "package lab\n\nimport (\n_ \"m/labrpc\"\n_ \"m/newer\"\n)\n",

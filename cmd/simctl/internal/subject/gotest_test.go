@@ -42,7 +42,7 @@ func TestDigestOfAGoTestCoversItsSources(t *testing.T) {
 	testlevel.Costly(t)
 	digest := func(changed string) string {
 		files := fstest.MapFS{
-			"go.mod":     {Data: []byte("module m\ngo 1.26\n")},
+			"go.mod":     {Data: []byte("module m\ngo 1.27\n")},
 			"a_test.go":  {Data: []byte("package m_test\nimport _ \"m/dep\"\n")},
 			"dep/dep.go": {Data: []byte("package dep\n")},
 			"notes.txt":  {},

@@ -111,7 +111,7 @@ func TestBuildSettingsAndVariablesReachAGoProgram(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	f.write("go.mod", "module example.com/echo\n\ngo 1.26.0\n")
+	f.write("go.mod", "module example.com/echo\n\ngo 1.27.0\n")
 	f.write("main.go", strings.Replace(string(code), `strings.Join(os.Args[1:], " ")`, `strings.TrimSpace(first + second + os.Getenv("DEFECT"))`, 1)+"\nvar first, second string\n")
 	f.write("tagged.go", "//go:build payload\n\npackage main\n\nfunc init() { second = `load` }\n")
 	f.expect("DEFECT=exit "+oneEcho+"--bin . --env DEFECT", 1, "exited with status 3", "--env NAME=VALUE")

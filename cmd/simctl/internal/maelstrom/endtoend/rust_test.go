@@ -80,7 +80,7 @@ func TestCPrograms(t *testing.T) {
 
 func TestSweepCPlusPlus(t *testing.T) {
 	sweep.Only(t)
-	s := compileNative(t, "c++", "sources.cc", "-std=c++17")
+	s := compileNative(t, "c++", "sources.cc", "-std=c++23")
 	nativeSourcesFollowTheSeed(t, s, 4)
 	s.args = []string{"without-stdio"}
 	s.passes(t, 1, 2)

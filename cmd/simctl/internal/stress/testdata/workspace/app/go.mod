@@ -1,6 +1,6 @@
 module example.com/app/v2
 
-go 1.26
+go 1.27
 
 require example.com/codec v1.2.3
 
