@@ -116,7 +116,7 @@ func (r *reader) interpolate(text string, variables lookup, at place) (string, e
 		return r.spendOnValue(value), ok
 	})
 	if missing, ok := errors.AsType[*template.MissingRequiredError](err); ok {
-		return "", fmt.Errorf("%w; set it in the environment or in .env", missing)
+		return "", fmt.Errorf("%v; set it in the environment or in .env", missing)
 	}
 	if err != nil {
 		return "", fmt.Errorf("invalid variable in %q; write $$ for a literal $", text)
