@@ -2,10 +2,10 @@ package story
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"time"
 
+	"distsim/internal/lazyregexp"
 	"distsim/sim"
 	"distsim/sim/history"
 )
@@ -56,7 +56,7 @@ func (t *Teller) fleeting(boot *sim.Record) bool {
 	return t.guests && !now.leads()
 }
 
-var lacksItem = regexp.MustCompile(`^lost write: the final read, .*, lacks ("(?:[^"\\]|\\.)*"), although .*?(?: \(([\d,]+ items are lost)\))?$`)
+var lacksItem = lazyregexp.New(`^lost write: the final read, .*, lacks ("(?:[^"\\]|\\.)*"), although .*?(?: \(([\d,]+ items are lost)\))?$`)
 
 // withoutItems replaces the result of the final read of a set, which is long, with the item that it lacks.
 func (t *Teller) withoutItems(read moment, v sim.Violation, op history.Op) moment {

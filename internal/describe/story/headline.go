@@ -2,10 +2,10 @@ package story
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
+	"distsim/internal/lazyregexp"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
@@ -186,7 +186,7 @@ func keyOf(call string) string {
 }
 
 // asides are what a sentence says in brackets.
-var asides = regexp.MustCompile(` \([^()]*\)`)
+var asides = lazyregexp.New(` \([^()]*\)`)
 
 // clause is the beginning of a sentence that is too long for a headline: as many of its
 // clauses as fit.

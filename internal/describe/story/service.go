@@ -2,12 +2,12 @@ package story
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"distsim/internal/describe/causalslice"
+	"distsim/internal/lazyregexp"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
@@ -34,7 +34,7 @@ type service struct {
 	work              bool   // the clue is the ID of a submission or a transaction
 }
 
-var tokenOrID = regexp.MustCompile(`\b(token \d+)|\bid "?([^ ";,]+)`)
+var tokenOrID = lazyregexp.New(`\b(token \d+)|\bid "?([^ ";,]+)`)
 
 func serviceOf(v sim.Violation) (s service, ok bool) {
 	anomaly, sentence, _ := strings.Cut(v.Detail, ": ")

@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"fmt"
 	"io"
-	"regexp"
 	"strings"
 	"unicode"
 	"unicode/utf8"
 
 	"distsim/internal/describe/wallclock"
+	"distsim/internal/lazyregexp"
 	"distsim/internal/text/english"
 	"distsim/internal/text/phrase"
 	"distsim/sim"
@@ -81,7 +81,7 @@ func plain(text string) string { return fit(printable(text), longestPlain) }
 const longestPlain = 90
 
 // longDuration is a duration to the nanosecond.
-var longDuration = regexp.MustCompile(`\b(\d+\.\d\d)\d+(ms|s)\b`)
+var longDuration = lazyregexp.New(`\b(\d+\.\d\d)\d+(ms|s)\b`)
 
 // short rounds the durations in a call down to two digits after the point.
 func short(call string) string { return longDuration.ReplaceAllString(call, "$1$2") }

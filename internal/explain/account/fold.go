@@ -2,10 +2,10 @@ package account
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
+	"distsim/internal/lazyregexp"
 	"distsim/sim"
 )
 
@@ -56,9 +56,9 @@ func (x *index) disturbed(r *sim.Record) bool {
 }
 
 var (
-	numbers     = regexp.MustCompile(`\b\d[\d.]*([nµm]?s\b)?`)
-	durations   = regexp.MustCompile(`\b\d[\d.]*[nµm]?s\b`)
-	withoutKeys = regexp.MustCompile(`\[[^]]*\]`)
+	numbers     = lazyregexp.New(`\b\d[\d.]*([nµm]?s\b)?`)
+	durations   = lazyregexp.New(`\b\d[\d.]*[nµm]?s\b`)
+	withoutKeys = lazyregexp.New(`\[[^]]*\]`)
 )
 
 // isStructural reports whether more than a number has changed.

@@ -1,18 +1,19 @@
 package traffic
 
 import (
-	"regexp"
 	"strings"
+
+	"distsim/internal/lazyregexp"
 )
 
 // hidden stands for a password.
 const hidden = "…"
 
 var (
-	userInfo       = regexp.MustCompile(`://[^/?#\s"]*@`)
-	queryPassword  = regexp.MustCompile(`(?i)([?&;](?:\w*password|passwd|pwd|(?:client_)?secret|api[_-]?key|(?:access|refresh|auth)_token)=)[^&#\s"]+`)
-	optionPassword = regexp.MustCompile(`(?is)(password\s*=\s*)(?:''(?:\\''|\\.|[^'])*(?:''|$)|\\?'(?:\\.|[^'])*'|(?:\\.|''|[^\s'])+)`)
-	quotation      = regexp.MustCompile(`(?s) ".*"`)
+	userInfo       = lazyregexp.New(`://[^/?#\s"]*@`)
+	queryPassword  = lazyregexp.New(`(?i)([?&;](?:\w*password|passwd|pwd|(?:client_)?secret|api[_-]?key|(?:access|refresh|auth)_token)=)[^&#\s"]+`)
+	optionPassword = lazyregexp.New(`(?is)(password\s*=\s*)(?:''(?:\\''|\\.|[^'])*(?:''|$)|\\?'(?:\\.|[^'])*'|(?:\\.|''|[^\s'])+)`)
+	quotation      = lazyregexp.New(`(?s) ".*"`)
 )
 
 // hideInURL hides the credentials of the URLs in a text.

@@ -1,9 +1,10 @@
 package traffic
 
 import (
-	"regexp"
 	"slices"
 	"strings"
+
+	"distsim/internal/lazyregexp"
 )
 
 // passwordSettings are those of CONFIG and SENTINEL whose value is one.
@@ -27,7 +28,7 @@ func (v *redisValue) isPassword(word string, inCommand bool) bool {
 }
 
 // afterAuth finds what follows AUTH, which HELLO may have too.
-var afterAuth = regexp.MustCompile(`(?i)\b(AUTH) .*`)
+var afterAuth = lazyregexp.New(`(?i)\b(AUTH) .*`)
 
 // inlineCommand reads one as a person types it. Its text ends at a password, which may have blanks.
 func inlineCommand(line string) (v redisValue) {
@@ -56,11 +57,11 @@ func hideInInlineCommands(data []byte) []byte {
 }
 
 // quotedPasswords find those in errors and in the output of MONITOR. Their groups stay.
-var quotedPasswords = []*regexp.Regexp{
-	regexp.MustCompile("(?i)^(ERR unknown command .*?\\b(?:auth2?|setuser|" + strings.Join(passwordSettings, "|") + ")['`]?),? .*()"),
-	regexp.MustCompile(`^(ERR Error in ACL SETUSER modifier) '[><#!].*'(: )`),
-	regexp.MustCompile(`(?i)^(ERR Invalid argument) '.*'( for [A-Z ]+ '(?:` + strings.Join(passwordSettings, "|") + `)')`),
-	regexp.MustCompile(`(?i)^(\d+\.\d+ \[.*?\] (?:"auth"|"(?:hello|migrate)" .*?"auth2?")) .*()`),
+var quotedPasswords = []lazyregexp.Regexp{
+	lazyregexp.New("(?i)^(ERR unknown command .*?\\b(?:auth2?|setuser|" + strings.Join(passwordSettings, "|") + ")['`]?),? .*()"),
+	lazyregexp.New(`^(ERR Error in ACL SETUSER modifier) '[><#!].*'(: )`),
+	lazyregexp.New(`(?i)^(ERR Invalid argument) '.*'( for [A-Z ]+ '(?:` + strings.Join(passwordSettings, "|") + `)')`),
+	lazyregexp.New(`(?i)^(\d+\.\d+ \[.*?\] (?:"auth"|"(?:hello|migrate)" .*?"auth2?")) .*()`),
 }
 
 // hideInStatus hides the passwords that a status or an error quotes.

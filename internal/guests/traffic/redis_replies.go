@@ -1,9 +1,10 @@
 package traffic
 
 import (
-	"regexp"
 	"strconv"
 	"strings"
+
+	"distsim/internal/lazyregexp"
 )
 
 // redisReplies pairs the replies of Redis with its commands.
@@ -80,7 +81,7 @@ func (r *redisReplies) isAnswered(v *redisValue) bool {
 }
 
 // monitorLine is how the output of MONITOR begins.
-var monitorLine = regexp.MustCompile(`^\d+\.\d+ \[`)
+var monitorLine = lazyregexp.New(`^\d+\.\d+ \[`)
 
 func (r *redisReplies) onReply(t *title, v *redisValue, p part) {
 	name := v.head[0]

@@ -1,11 +1,12 @@
 package traffic
 
 import (
-	"regexp"
 	"strings"
+
+	"distsim/internal/lazyregexp"
 )
 
-var whiteSpace = regexp.MustCompile(`\s+`)
+var whiteSpace = lazyregexp.New(`\s+`)
 
 // sql puts a statement on one line, without its line comments. Strings keep their white space.
 func sql(text string) string {

@@ -1,10 +1,11 @@
 package traffic
 
 import (
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+
+	"distsim/internal/lazyregexp"
 )
 
 // A lockCall is a call of a function for advisory locks, whose result is a column of its statement.
@@ -14,7 +15,7 @@ type lockCall struct {
 	unlocks, shared, xact bool
 }
 
-var lockFunction = regexp.MustCompile(`^pg_(?:(?:try_)?advisory_(xact_)?lock|advisory_(unlock))(_shared)?$`)
+var lockFunction = lazyregexp.New(`^pg_(?:(?:try_)?advisory_(xact_)?lock|advisory_(unlock))(_shared)?$`)
 
 // lockCalls finds those of a SELECT without a table. In any other, the result does not prove what was granted.
 func lockCalls(list phrase) (calls []lockCall) {
@@ -67,8 +68,8 @@ func withoutCasts(p phrase) (texts []string) {
 }
 
 var (
-	quotedNumber = regexp.MustCompile(`^['"](-?\d+)['"]$`)
-	numericKey   = regexp.MustCompile(`^-?\d+(, -?\d+)?$`)
+	quotedNumber = lazyregexp.New(`^['"](-?\d+)['"]$`)
+	numericKey   = lazyregexp.New(`^-?\d+(, -?\d+)?$`)
 )
 
 // key writes the arguments with the values of the parameters, so that a lock reads the same however it is passed.

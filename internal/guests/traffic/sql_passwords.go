@@ -1,12 +1,13 @@
 package traffic
 
 import (
-	"regexp"
 	"strings"
+
+	"distsim/internal/lazyregexp"
 )
 
 // nestedPassword finds one in SQL that is itself in a string or a comment, as in the body of DO.
-var nestedPassword = regexp.MustCompile(`(?is)(\bpassword\s+)(?:(?:e|u&)?\\?'|\$\w*\$).+`)
+var nestedPassword = lazyregexp.New(`(?is)(\bpassword\s+)(?:(?:e|u&)?\\?'|\$\w*\$).+`)
 
 // hideInSQL hides the values of PASSWORD, and the passwords in connection strings. It also reports whether
 // a parameter stands for one.

@@ -1,8 +1,9 @@
 package traffic
 
 import (
-	"regexp"
 	"strings"
+
+	"distsim/internal/lazyregexp"
 )
 
 // A token is a piece of a statement of PostgreSQL. One that lacks its end reaches to the end of the text.
@@ -25,7 +26,7 @@ const (
 
 const sqlSpace = " \t\n\f\r"
 
-var dollarTag = regexp.MustCompile(`^\$(?:[A-Za-z_]\w*)?\$`)
+var dollarTag = lazyregexp.New(`^\$(?:[A-Za-z_]\w*)?\$`)
 
 // firstToken returns the one at the start of a text that is not empty.
 func firstToken(text string) token {

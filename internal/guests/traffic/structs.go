@@ -63,7 +63,7 @@ func bytesOf(b []byte) datum {
 		return datum{text: quoted(b)}
 	}
 	text := fmt.Sprintf("%d B", len(b))
-	for _, run := range printableRun.FindAll(b, maxValue) {
+	for _, run := range printableRun.Compiled().FindAll(b, maxValue) {
 		if meaningful.Match(run) {
 			text = join(text, " ", quoted(run))
 		}

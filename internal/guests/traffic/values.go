@@ -5,10 +5,11 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
-	"regexp"
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"distsim/internal/lazyregexp"
 )
 
 // Short values are shown exactly, so that two of them never read the same. Long ones are cut anyway, and lose their
@@ -25,7 +26,7 @@ func isText(b []byte) bool {
 // Symbols stand for white space. Unlike \n, they do not merge with the word that follows.
 var (
 	symbols = strings.NewReplacer("\n", "⏎", "\r", "␍", "\t", "⇥", "⏎", `\u23ce`, "␍", `\u240d`, "⇥", `\u21e5`, "␣", `\u2423`)
-	blanks  = regexp.MustCompile(`  +`)
+	blanks  = lazyregexp.New(`  +`)
 )
 
 // exact puts a text on one line, of about n bytes at most.
@@ -49,7 +50,7 @@ func Plain(data []byte) string {
 }
 
 // printableRun is too long to be common in binary data.
-var printableRun = regexp.MustCompile(`[ -~]{4,}`)
+var printableRun = lazyregexp.New(`[ -~]{4,}`)
 
 // binaryText shows short data as hexadecimal numbers and quoted runs of text, and of long data only the runs.
 func binaryText(b []byte) (text string) {

@@ -1,14 +1,15 @@
 package planfile
 
 import (
-	"regexp"
 	"slices"
 	"strconv"
+
+	"distsim/internal/lazyregexp"
 )
 
 // plain matches the texts that mean themselves without quotes, also inside
 // braces.
-var plain = regexp.MustCompile(`^-?[A-Za-z0-9][A-Za-z0-9_./+#-]*$`)
+var plain = lazyregexp.New(`^-?[A-Za-z0-9][A-Za-z0-9_./+#-]*$`)
 
 // nulls are the words that would read as nothing.
 func nulls() []string { return []string{"null", "Null", "NULL"} }

@@ -3,10 +3,11 @@ package planfile
 import (
 	"errors"
 	"fmt"
-	"regexp"
 	"strings"
 
 	"github.com/goccy/go-yaml"
+
+	"distsim/internal/lazyregexp"
 )
 
 // syntaxError is an error of the YAML parser, with what to do about it.
@@ -19,7 +20,7 @@ func syntaxError(name string, err error) error {
 }
 
 // twice is what the parser says of a key that is there already.
-var twice = regexp.MustCompile(`mapping key "(.*)" already defined at \[(\d+):`)
+var twice = lazyregexp.New(`mapping key "(.*)" already defined at \[(\d+):`)
 
 // advice is what the parser says, for people who do not know its terms.
 func advice(msg string) string {

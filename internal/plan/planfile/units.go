@@ -2,13 +2,14 @@ package planfile
 
 import (
 	"fmt"
-	"regexp"
 	"strings"
 	"time"
+
+	"distsim/internal/lazyregexp"
 )
 
 // loneM is an M that may be minutes, or something else.
-var loneM = regexp.MustCompile(`\dM([^sSiI]|$)`)
+var loneM = lazyregexp.New(`\dM([^sSiI]|$)`)
 
 // timeText is a duration or distribution as it is read: without spaces, units in lower case.
 func timeText(s string) string {
@@ -34,7 +35,7 @@ func meant(s string) string {
 }
 
 // thousands is a number whose digits are in groups.
-var thousands = regexp.MustCompile(`^-?\d{1,3}([,_'. ]\d{3})+$`)
+var thousands = lazyregexp.New(`^-?\d{1,3}([,_'. ]\d{3})+$`)
 
 // grouped is a hint to the number that was probably meant, or "".
 func grouped(s string) string {

@@ -1,6 +1,7 @@
 package subject
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -191,7 +192,7 @@ type goPackage struct{ path, dir string }
 
 // findPackage asks go about a package, as it is named from a folder.
 func findPackage(ctx context.Context, dir, pkg string) (goPackage, error) {
-	found, err := golist.In(ctx, dir).First("ImportPath,Dir", "-find", pkg)
+	found, err := golist.In(ctx, dir).First("ImportPath,Dir", "-find", cmp.Or(pkg, "."))
 	switch failed, ran := errors.AsType[*child.Error](err); {
 	case ran && strings.Contains(failed.Message, ".go:"):
 		return goPackage{}, fmt.Errorf("go cannot read package %s:\n  %s", pkg, failed.Message)
