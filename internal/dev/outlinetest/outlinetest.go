@@ -79,7 +79,7 @@ func (t Told) Sufficient() error {
 	if tested == "" {
 		return errors.New("the outline does not say what was tested")
 	}
-	if len(t.Run.Plan.Overrides) > 0 || strings.HasPrefix(tested, "Not tested") || strings.Contains(tested, "the last of each kind") {
+	if len(t.Run.Plan.Overrides) > 0 || strings.HasPrefix(tested, "Not tested") || strings.Contains(tested, "the last of each kind") || strings.Contains(tested, "earlier fault") {
 		return nil
 	}
 	p := t.named()

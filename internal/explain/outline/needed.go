@@ -3,6 +3,7 @@ package outline
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 
@@ -14,6 +15,7 @@ import (
 	"distsim/internal/run/injected"
 	"distsim/internal/shrink/ddmin"
 	"distsim/internal/shrink/reduce"
+	"distsim/internal/text/english"
 	"distsim/sim"
 )
 
@@ -39,6 +41,7 @@ type needs struct {
 	lossy   bool // which has lost messages without a fault
 	count   int  // of the faults that are left, also if they are too many to name
 	unnamed int  // of those, the clock faults of bystanders, which get no row
+	earlier int  // faults that were not tested, if only the last ones were
 	hasNone bool // the plan has no faults
 
 	stop stop
@@ -77,6 +80,10 @@ func (b *builder) test(o Options) needs {
 	t := &tester{builder: b, all: all, judge: reduce.NewJudge(b.subject, b.result, b.finding.Property), o: o}
 	needed, complete := t.least()
 	n.count = len(needed)
+	if n.count > mostFaults && !complete && !n.pinned && !b.result.Guests.Any() {
+		t.testLast(&n)
+		return n
+	}
 	if n.count > mostFaults && !complete || slices.ContainsFunc(needed, func(c cause) bool { return c.record == 0 }) {
 		return n
 	}
@@ -180,6 +187,17 @@ func (t *tester) least() (needed []cause, complete bool) {
 		needed = t.all
 	}
 	return ddmin.Least(needed, t.over, t.fails)
+}
+
+// testLast is for a plan with too many faults to test. It removes each of the last few alone, also if the budget is used up.
+func (t *tester) testLast(n *needs) {
+	const few = 4
+	before := slices.DeleteFunc(slices.Clone(t.all), func(c cause) bool { return c.record == 0 || c.record > t.last })
+	earlier := max(len(before)-few, 0)
+	t.o, t.spent = Options{Budget: math.MaxUint64}, 0
+	if marked := t.indispensable(before[earlier:]); len(marked) > 0 && earlier > 0 {
+		n.records, n.marked, n.tested, n.earlier = marked, marked, true, earlier
+	}
 }
 
 // indispensable are the records of the causes without which the whole plan does not fail. A cause that a smaller plan
@@ -306,6 +324,10 @@ func (n needs) result() string {
 		return "The plan has no faults." + n.stop.sentence()
 	case !n.tested:
 		return "Not tested: which faults this needs. Those shown are a guess."
+	case n.earlier > 0 && len(n.marked) == 1:
+		return fmt.Sprintf("%s: without the fault (!) this does not happen. Not tested: %s.", how, english.Plural(n.earlier, "earlier fault"))
+	case n.earlier > 0:
+		return fmt.Sprintf("%s: without any one of the faults (!) this does not happen. Not tested: %s.", how, english.Plural(n.earlier, "earlier fault"))
 	case n.pinned && n.count > mostFaults:
 		return fmt.Sprintf("Not tested: which of the %d faults this needs.", n.count)
 	case n.pinned && n.count == 0:
