@@ -72,7 +72,7 @@ func TestBadLesson(t *testing.T) {
 		"site bad.md":                        "is not a directory",
 		"site new --lesson bad.md":           "bad.md:2: there is no scenario",
 		"site new --lesson quorum":           `has a lesson "quorum" already`,
-		"serve --port 70000":                 "out of range",
+		"serve --port 70000":                 "invalid port; choose another with --port",
 		"lesson qorum":                       `did you mean "quorum"?`,
 		"lesson quorum shards":               "unexpected argument",
 		"lesson quorum --json":               "--json is for the list",

@@ -23,7 +23,7 @@ import (
 type serveFlags struct {
 	pickFlags
 	lessons      []string
-	port         uint16
+	port         int
 	open, worker bool
 }
 
@@ -60,7 +60,7 @@ Exit status: 2 usage error, 130 interrupted.`,
 	}
 	f.pickFlags.add(cmd, "open")
 	cmd.Flags().StringArrayVar(&f.lessons, "lesson", nil, lessonFlag)
-	cmd.Flags().Uint16Var(&f.port, "port", 8347, "listen on this `PORT`; 0: any free one")
+	cmd.Flags().IntVar(&f.port, "port", 8347, "listen on this `PORT`; 0: any free one")
 	cmd.Flags().BoolVar(&f.open, "open", true, "start a browser, if this is a terminal")
 	cmd.Flags().BoolVar(&f.worker, "worker", false, "be a child process of the server")
 	cmd.Flags().Lookup("worker").Hidden = true

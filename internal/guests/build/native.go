@@ -72,7 +72,7 @@ func keepCopy(file, name string) (string, error) {
 }
 
 // logsError matches the bodies of Error, Errorf, Fatal and Fatalf in package testing.
-var logsError = lazyregexp.New(`c\.log\((fmt\.Sprint.*)\)(\n\tc\.Fail)`)
+var logsError = lazyregexp.New(`c\.log\((fmt\.Sprint.*), true\)(\n\tc\.Fail)`)
 
 // marker is added to package testing. A test binary that the test starts itself lacks -test.paniconexit0, so its output
 // stays as it is.
@@ -96,7 +96,7 @@ func markErrors(goroot, folder string) (string, error) {
 	if !logsError.Match(source) {
 		return "", fmt.Errorf("%s is not as distsim expects it; use an unmodified release of Go", original)
 	}
-	source = logsError.ReplaceAll(source, []byte("c.log(distsimMark($1))$2"))
+	source = logsError.ReplaceAll(source, []byte("c.log(distsimMark($1), true)$2"))
 	source = fmt.Appendf(source, marker, suite.ErrorMark)
 	patched := filepath.Join(folder, "testing.go")
 	overlay := filepath.Join(folder, "overlay.json")
