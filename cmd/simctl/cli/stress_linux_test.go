@@ -7,7 +7,6 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
-	"runtime"
 	"strings"
 	"testing"
 
@@ -122,9 +121,9 @@ func TestSweepStressComparesTheSchedule(t *testing.T) {
 func TestSweepStressKeepsEarlierReplays(t *testing.T) {
 	in, _, _ := stressed(t)
 	replay := strings.Fields("stress ./bugs --run ^TestBugOverdraft$ --seed 23 --stall-at bugs.overdraft.func1+5 --stall 0s")
-	const hash = "10504e976637c7b0" // both are from a release without --prints, with Go 1.26
+	const hash = "10504e976637c7b0" // both are from a release without --prints
 	r := in.run(replay...)
-	if r.code != 1 || strings.HasPrefix(runtime.Version(), "go1.26") && !strings.Contains(r.stdout, hash) {
+	if r.code != 1 || !strings.Contains(r.stdout, hash) {
 		t.Errorf("exit code %d, want 1 and the hash %s\n%s%s", r.code, hash, r.stdout, r.stderr)
 	}
 	if r := in.run(append(replay, "--prints", "free")...); r.code > 1 || strings.Contains(r.stdout, hash) {

@@ -125,7 +125,11 @@ func Programs(t testing.TB, names ...string) (l Layer) {
 	list, _ := child.Command(t.Context(), "", "ldd", files...).Output() // it fails for a static program
 	libraries := slices.DeleteFunc(strings.Fields(string(list)), func(word string) bool { return word[0] != '/' || strings.HasSuffix(word, ":") })
 	for _, library := range slices.Compact(slices.Sorted(slices.Values(libraries))) {
-		l = append(l, File(library[1:], string(must(os.ReadFile(library)))))
+		content := string(must(os.ReadFile(library)))
+		l = append(l, File(library[1:], content))
+		if !strings.HasPrefix(library, "/lib") && !strings.HasPrefix(library, "/usr/lib") { // the image has no ld.so.cache to find it
+			l = append(l, File(path.Join("usr/lib", path.Base(library)), content))
+		}
 	}
 	return l
 }
