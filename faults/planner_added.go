@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"distsim/internal/plan/faultkind"
+	"distsim/internal/semantics"
 	"distsim/sim"
 )
 
@@ -49,6 +50,9 @@ func (m Model) withAddedKind(plan []Entry, w *sim.World, chaos time.Duration) []
 		}
 		if failure, ok := e.Fault.(SyncFail); ok { // it is short, and must meet one of the clients' syncs
 			failure.PPM = million
+			if d.k > 1 && w.Internals().State().Rules.Has(semantics.SomeSyncsFail) { // an ignored error shows only if the next sync succeeds
+				failure.PPM /= 2
+			}
 			e.Fault, e.At = failure, sim.Time(d.round(time.Duration(e.At)/2))
 		}
 		e.For = min(e.For, max(d.round(d.chaos/addedShare), shortest, grain))

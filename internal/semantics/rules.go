@@ -635,6 +635,14 @@ const (
 	MessageLoops Rule = 8
 )
 
+// The faults of guests, since version 8.
+const (
+	// SomeSyncsFail: the second `sync_fail` that a seed adds to its recipe
+	//  - before: fails every sync
+	//  - since: fails half of them, so that a program can ignore one error and go on
+	SomeSyncsFail Rule = 8
+)
+
 // The values of a Compose project, since version 8.
 const (
 	// PrivateValues: a value from the environment, `.env` or an `env_file` in a log line, a message or a command
