@@ -394,7 +394,10 @@ static bool is_random_device(int fd) {
 
 pid_t getpid(void) { return main_thread.tid; }
 pid_t gettid(void) { return self->tid; }
-int kill(pid_t pid, int signal) { return KERNEL(kill, pid == getpid() ? KERNEL(getpid) : pid, signal); }
+int kill(pid_t pid, int signal) {
+	if (pid == getpid()) pid = KERNEL(getpid);
+	return KERNEL(kill, pid, signal);
+}
 
 int get_nprocs(void) { return PROCESSORS; }
 long sysconf(int name) { return name == _SC_NPROCESSORS_ONLN || name == _SC_NPROCESSORS_CONF ? PROCESSORS : REAL(sysconf)(name); }
