@@ -1,7 +1,7 @@
 version: 1
 scenario: memberlist
-params: {release: v0.7.0, nodes: 2, rejoin: true, retry-create: false}
-seed: 40
+params: {release: v0.7.0, nodes: 2, rejoin: true, retry-create: false, check-update: true}
+seed: 21
 faults:
   - pause: {target: n1}
     at: 2s
@@ -13,4 +13,4 @@ faults:
     at: 3s
     for: 10ms
 workload: drawn
-expect: {verdict: violated, properties: {panic: violated}, hash: 818392f37636e290, build: sha256-4f8be8f78c3dfcd2b7509fe6e2503a10+guests-dd7934a8e16fc4ae, plan: 7675bf5a12d0a398}
+expect: {verdict: violated, properties: {panic: violated}, hash: 195287f8d98b9c37, build: sha256-15e4263486519c58c7df0722de161e23+guests-293e34ac14034650, plan: 8fda903d32630763}

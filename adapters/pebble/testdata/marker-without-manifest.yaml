@@ -1,11 +1,11 @@
 version: 1
 scenario: pebble
-params: {release: v2.1.7, batches: 30, memtable: 16, format: newest, disk: posix, early-checkpoint: false, sync: true}
-seed: 9
-calm: true
+params: {release: v2.1.7, batches: 150, memtable: 16, format: newest, disk: posix, early-checkpoint: false, sync: true}
+seed: 41583
+semantics: 8
 faults:
-  - crash: {target: n1, model: keep-subset}
-    at: 63.83ms
-    for: 1ms
+  - crash: {target: n1, model: keep-sectors}
+    at: 131.16872ms
+    for: 100µs
 workload: drawn
-expect: {verdict: violated, properties: {"unreachable: Open fails": violated}, hash: 5581ee273dc12285, build: sha256-8da058b5eeef9b74db44fc3a4d257afe+guests-b93beee1796c144a, plan: 17ee1fd0033f7a08}
+expect: {verdict: violated, properties: {"unreachable: Open fails": violated}, causes: ["unreachable: Open fails"], hash: 7e83432b690ceed4, build: sha256-1b31e0a0c08628e6ce05e270bffaf1fc+guests-9a89d1ff95b1b0ca, plan: debf860c15f15fe7}

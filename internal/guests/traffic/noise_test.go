@@ -16,7 +16,7 @@ func TestCompressedDataIsNotQuoted(t *testing.T) {
 	for range 60 {
 		b.Reset()
 		w.Reset(&b)
-		for range 1 << r.IntN(9) {
+		for range 2 << r.IntN(8) { // one alone would be stored as it is
 			fmt.Fprintf(w, `{"type": "append_entries", "term": %d, "commit": %d}`, r.Uint32(), r.Uint32())
 		}
 		w.Close()

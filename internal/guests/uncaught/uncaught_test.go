@@ -1,6 +1,7 @@
 package uncaught
 
 import (
+	"errors"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -17,8 +18,8 @@ func printed(t *testing.T, file, source string, command ...string) []string {
 	if _, err := exec.LookPath(command[0]); err != nil {
 		t.Skipf("%s is not installed", command[0])
 	}
-	path := filepath.Join(t.TempDir(), file)
-	if err := os.WriteFile(path, []byte(source), 0o644); err != nil {
+	path := filepath.Join(t.TempDir(), "shop", file) // java wants a source in the folder of its package
+	if err := errors.Join(os.Mkdir(filepath.Dir(path), 0o755), os.WriteFile(path, []byte(source), 0o644)); err != nil {
 		t.Fatal(err)
 	}
 	out, _ := exec.Command(command[0], append(command[1:], path)...).CombinedOutput() // most fail

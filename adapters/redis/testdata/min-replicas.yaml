@@ -1,0 +1,12 @@
+# The partition of split-brain.yaml. The pause lets one Sentinel stand for election first, since the two may otherwise split their votes until the end.
+version: 1
+scenario: redis-sentinel
+params: {duration: 14s, min-replicas: 1}
+seed: 1
+faults:
+  - partition: {groups: [[n1, n4, c1], [n2, n3, n5, n6, c2]]}
+    at: 4s
+    for: 10s
+  - pause: {target: n5}
+    at: 4s
+    for: 500ms
