@@ -271,6 +271,7 @@ func TestDivergeAtTheEnds(t *testing.T) {
 	one, other := run(true, 3000, "a"), run(true, 3000, "bb")
 	for i := range one.Records() { // the offset of the write is in its record; make it agree
 		one.Records()[i].Due, other.Records()[i].Due = 0, 0
+		one.Records()[i].Text, other.Records()[i].Text = "", ""
 	}
 	d = Diverge(one, other)
 	if d.Same || d.A != nil || d.Seq != 2048 || d.Before != 3000 {

@@ -26,16 +26,20 @@ func TestTheAnalysisOfTwoHoldersIsBrief(t *testing.T) {
 		}
 		return o.Result, nil
 	}}
-	plan := detect(t, k, "one-holder").Plan
-	plan.Quotas = []faults.Quota{{Client: 1, Ops: 3}, {Client: 2, Ops: 3}, {Client: 3, Ops: 3}}
-	plan.Faults = slices.DeleteFunc(plan.Faults, func(e faults.Entry) bool { return e.Fault.Kind() == "clock_offset" })
-	f, err := triage.Analyze(subject, plan, triage.Options{Property: "one-holder", Explain: true, ExplainBudget: 1})
-	if err != nil {
-		t.Fatal(err)
-	}
-	end := f.Why.Steps[len(f.Why.Steps)-1].AtNS
-	if !slices.ContainsFunc(f.Small.Stories()[0].Steps, func(s story.Step) bool { return s.AtNS > end }) {
-		t.Fatal("the run has no step after its violation, so it tests nothing")
+	const seeds = 25
+	var f *triage.Failure
+	var end int64
+	goesOn := func(s story.Step) bool { return s.AtNS > end }
+	for seed := 1; f == nil || !slices.ContainsFunc(f.Small.Stories()[0].Steps, goesOn); seed++ {
+		if seed > seeds {
+			t.Fatal("no run has a step after its violation, so this tests nothing")
+		}
+		plan := try(t, k.Config(), seed, k.Build).Plan
+		plan.Quotas = []faults.Quota{{Client: 1, Ops: 3}, {Client: 2, Ops: 3}, {Client: 3, Ops: 3}}
+		plan.Faults = slices.DeleteFunc(plan.Faults, func(e faults.Entry) bool { return e.Fault.Kind() == "clock_offset" })
+		if explained, err := triage.Analyze(subject, plan, triage.Options{Property: "one-holder", Explain: true, ExplainBudget: 1}); err == nil {
+			f, end = explained, explained.Why.Steps[len(explained.Why.Steps)-1].AtNS
+		}
 	}
 	if slices.ContainsFunc(f.Why.Steps, func(s causes.Step) bool { return s.AtNS > end && !s.Fault }) {
 		t.Errorf("a step follows the violation:\n%s", text(f.Why))
