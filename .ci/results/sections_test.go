@@ -19,12 +19,12 @@ func gate(script string, args ...string) (string, error) {
 
 // These sections run first, in each of the two lanes, and last.
 func TestAFailedCommandInAnySectionFailsTheGate(t *testing.T) {
-	const script = `for name in lint tests compat speed; do eval "check_$name() { [ $name != '$1' ] | cat; echo $name went on; }"; done
-		run_sections lint tests compat speed`
+	const script = `for name in lint tests compat budgets; do eval "check_$name() { [ $name != '$1' ] | cat; echo $name went on; }"; done
+		run_sections lint tests compat budgets`
 	if out, err := gate(script, "none"); err != nil || strings.Count(out, "went on") != 4 {
 		t.Errorf("without a failure: %v\n%s", err, out)
 	}
-	for _, name := range []string{"lint", "tests", "compat", "speed"} {
+	for _, name := range []string{"lint", "tests", "compat", "budgets"} {
 		out, err := gate(script, name)
 		if err == nil || !strings.Contains(out, "=== failed: "+name) || strings.Contains(out, name+" went on") || strings.Contains(out, "=== passed") {
 			t.Errorf("with a failure in %s: %v\n%s", name, err, out)
@@ -39,8 +39,8 @@ func TestTheEndOfTheLogRepeatsFailedTests(t *testing.T) {
 		{"Action":"fail","Package":"distsim/sim"}`
 	out, err := gate(`events=$1
 		check_tests() { record <<<"$events"; false; }
-		check_speed() { echo the last section; }
-		run_sections tests speed`, events)
+		check_budgets() { echo the last section; }
+		run_sections tests budgets`, events)
 	_, end, _ := strings.Cut(out, "the last section")
 	if err == nil || !strings.Contains(end, "got 1, want 2\n./sim ^(TestA)$") || strings.Contains(end, "distsim/faults") {
 		t.Errorf("got %v, want only TestA after the last section:\n%s", err, out)
@@ -55,8 +55,8 @@ func TestAKilledSectionFailsTheGate(t *testing.T) {
 }
 
 func TestOnlyAFailureOfLintStopsLaterSections(t *testing.T) {
-	const script = `for name in lint tests compat page speed; do eval "check_$name() { echo ran; [ $name != '$1' ]; }"; done
-		run_sections lint tests compat page speed`
+	const script = `for name in lint tests compat page budgets; do eval "check_$name() { echo ran; [ $name != '$1' ]; }"; done
+		run_sections lint tests compat page budgets`
 	for failing, want := range map[string]int{"lint": 1, "tests": 5, "compat": 5} {
 		if out, err := gate(script, failing); err == nil || strings.Count(out, ": ran\n") != want {
 			t.Errorf("with a failure in %s: got %v, want an error after %d sections:\n%s", failing, err, want, out)

@@ -36,9 +36,12 @@ func TestSweepSourceOfGuests(t *testing.T) {
 }
 
 // place is the line with a mark.
-func (a tickets) place(mark string) string {
+func (a tickets) place(mark string) string { return a.placeBelow(mark, 0) }
+
+// placeBelow is some lines further. A block of a coverage profile begins at its first statement.
+func (a tickets) placeBelow(mark string, lines int) string {
 	before, _, _ := strings.Cut(a.source, "// stop: "+mark+"\n")
-	return fmt.Sprint("store/main.go:", strings.Count(before, "\n")+1)
+	return fmt.Sprint("store/main.go:", strings.Count(before, "\n")+1+lines)
 }
 
 func (a tickets) testCover(t *testing.T) {
@@ -46,17 +49,17 @@ func (a tickets) testCover(t *testing.T) {
 		return strings.Join(regexp.MustCompile(`run: .*`).FindAllString(a.mustRun(t, "go test -vet=off -v -run Runs "+flags), -1), "\n")
 	}
 	plain := runs("./store")
-	contains(t, plain, "main.main.locked.func1+1 at example.com/app/store/main.go:", "main.main.Install[...].func")
+	contains(t, plain, "main.locked.func1+1 at example.com/app/store/main.go:", "kit.Install[...].func")
 	if covered := runs("./store -coverpkg=./... -covermode=count -coverprofile=c.out"); covered != plain {
 		t.Errorf("with -cover:\n%s\nwithout:\n%s", covered, plain)
 	}
 	profile := a.mustRun(t, "cat c.out")
 	for mark, want := range map[string]string{"main": "4", "doomed": "2", "buy": "10", "error": "0"} {
-		if got := submatch(t, profile, a.place(mark)+`\.\d\d,\S+ \d+ (\d+)`); got != want {
+		if got := submatch(t, profile, a.placeBelow(mark, 1)+`\.\d+,\S+ \d+ (\d+)`); got != want {
 			t.Errorf("the block at %q has the count %s, want %s", mark, got, want)
 		}
 	}
-	submatch(t, a.mustRun(t, "go tool cover -func c.out"), `(?s)(Install)\s+0.0%.*next\s+100.0%`) // package kit is left out
+	submatch(t, a.mustRun(t, "go tool cover -func c.out"), `(?s)(Install)\s+100.0%.*next\s+100.0%`)
 
 	// A test that does not import the program.
 	a.mustRun(t, `mkdir e2e && sed 's/"\."/"..\/store"/; /buyer.Node/d; /^var buyer/,/^})/d; s/TestRuns/TestApart/' store/main_test.go >e2e/main_test.go`)

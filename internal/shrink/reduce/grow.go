@@ -239,7 +239,11 @@ func (g *grower) stock() template {
 	if len(all) == 0 || !g.x.whole.inside { // without a model, only the failing run says what may happen
 		return pick(g, g.all)
 	}
-	return template{Entry: faults.Entry{Fault: pick(g, all), For: g.between(g.unit/2, 3*g.unit)}, point: point{node: servers[0]}}
+	m := template{Entry: faults.Entry{Fault: pick(g, all), For: g.between(g.unit/2, 3*g.unit)}, point: point{node: servers[0]}}
+	if m.Fault.Kind() == "isolate" && g.below(2) == 0 { // some bugs of a new leader last for one round trip, unless it is cut off
+		m.elected, m.For = true, g.between(2*g.unit, 8*g.unit)
+	}
+	return m
 }
 
 // aim chooses a point of a run, of some node unless that is 0. If none has the template's situation, a similar one will do.
@@ -250,7 +254,9 @@ func (g *grower) aim(m template, s *sprout, from, to sim.Time, node sim.NodeID) 
 		func(p point) bool { return p.dirty == m.dirty && p.mark == m.mark },
 		func(point) bool { return true },
 	}
-	if !m.aimed {
+	if !m.aimed && m.elected {
+		likes = []func(point) bool{func(p point) bool { return p.elected }, func(p point) bool { return p.leads }, likes[2]}
+	} else if !m.aimed {
 		likes = likes[2:]
 	} else if g.below(3) == 0 {
 		likes = likes[1:]
