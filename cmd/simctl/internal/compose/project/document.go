@@ -109,6 +109,12 @@ func (p parser) syntaxError(err error, text []byte) error {
 	}
 	lines := strings.Split(strings.TrimSuffix(string(text), "\n"), "\n")
 	number := min(max(mark.Line, 1), len(lines))
+	if syntax.ContextMsg == "" { // a bracket that is still open can make a later line look wrong
+		before := []byte(strings.Join(lines[:number-1], "\n") + "\n")
+		if open, ok := errors.AsType[*yaml.LoadError](yaml.Unmarshal(before, new(yaml.Node))); ok && open.ContextMsg != "" {
+			return p.syntaxError(open, before)
+		}
+	}
 	switch {
 	case strings.Contains(string(text), "\n\t"):
 		message += "; indent with spaces, not tabs"

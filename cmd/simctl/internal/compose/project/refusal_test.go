@@ -174,6 +174,7 @@ func TestInvalidFilesNameTheLine(t *testing.T) {
 		"  s: {command: *nowhere}":                      "compose.yaml:3: invalid YAML",
 		"  s:\u00a0a\n  t: {}":                          "no-break spaces",
 		"  s:\n    command: [a\n    user: b":            `compose.yaml:4: invalid YAML at "command: [a": while parsing a flow sequence: did not find`,
+		"  s:\n    command: [a, b\n  t:\n    user: b":   `compose.yaml:4: invalid YAML at "command: [a, b"`,
 		"  s:\n    command: \"a\n    user: b":           "compose.yaml:4: invalid YAML",
 		"  s:\n    command: a\n   user: b\n  t: {}":     `compose.yaml:5: invalid YAML at "user: b"`,
 		"name: a\n- b\nx-c: d":                          `compose.yaml:4: invalid YAML at "- b"`,
