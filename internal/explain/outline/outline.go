@@ -189,7 +189,7 @@ func (b *builder) addFault(fault, record uint64, text, note string) {
 	}
 }
 
-// addSummary takes over the steps of the summary. Its faults are guesses, which only count if none was tested.
+// addSummary takes over the steps of the summary. Its faults are guesses, which only count if earlier ones were not tested.
 func (b *builder) addSummary() {
 	for _, s := range b.summary.Steps[:len(b.summary.Steps)-1] {
 		if b.stall != nil && strings.HasSuffix(s.Note, " still in it") { // a second holder is not the violation
@@ -198,6 +198,9 @@ func (b *builder) addSummary() {
 		switch r := b.trace.At(s.Record); {
 		case b.isRoutine(s):
 		case !b.needs.tested:
+			b.addStep(s, ofSummary)
+		case b.needs.earlier > 0 && b.isPlanned(s.Record):
+			s.Fault, s.Clocks = false, ""
 			b.addStep(s, ofSummary)
 		case b.isPlanned(s.Record), r.Kind == sim.KindBoot && r.Inc == 1 && strings.HasSuffix(s.Text, " starts"):
 		case b.isBareMessage(s):
