@@ -178,3 +178,16 @@ func TestAppliedDoesNotChangeTheRun(t *testing.T) {
 	perform(without, 1, func(*puppet) {})
 	equal(t, "hash", with.Hash(), without.Hash())
 }
+
+func TestReplicasAgreeShowsAHiddenFieldThatDiffers(t *testing.T) {
+	type entry struct {
+		Sum int `sim:"-"`
+	}
+	w := puppets(t, nil, ReplicasAgree())
+	for n := 1; n <= 2; n++ {
+		perform(w, n, func(p *puppet) { p.env.Applied(1, entry{n}) })
+	}
+	if v := w.Violations(); len(v) != 1 || !strings.Contains(v[0].Detail, "{Sum:1}") || !strings.Contains(v[0].Detail, "{Sum:2}") {
+		t.Errorf("got %v, want a violation that shows both sums", v)
+	}
+}

@@ -16,6 +16,8 @@ type internals struct{ w *World }
 
 func (s internals) State() *startup.State { return &s.w.startup }
 
+func (internals) FullSummary(message any) string { return fullSummary(message) }
+
 func (s internals) SwapSeeds(a, b uint64) {
 	s.w.seed ^= a ^ b
 	for _, m := range s.w.all {

@@ -11,10 +11,14 @@ import (
 // Summary describes a message: with its Summary method if it has one, otherwise field by field
 // like %+v. Unlike %+v it uses the String methods of unexported fields too, follows pointers,
 // and prints no addresses. It leaves out fields with the tag sim:"-".
-func Summary(m Message) (text string) {
+func Summary(m Message) string { return new(printer).summary(m) }
+
+// fullSummary is Summary with the hidden fields, for text that must tell values apart.
+func fullSummary(m Message) string { return (&printer{showHidden: true}).summary(m) }
+
+func (p *printer) summary(m Message) (text string) {
 	s, ok := m.(Summarizer)
 	if !ok {
-		var p printer
 		p.value(reflect.ValueOf(m), 0)
 		return string(p.text)
 	}
@@ -34,8 +38,9 @@ const (
 
 // printer writes a message field by field.
 type printer struct {
-	text     []byte
-	pointers int // followed so far
+	text       []byte
+	pointers   int  // followed so far
+	showHidden bool // fields with the tag sim:"-"
 }
 
 func (p *printer) write(s string) { p.text = append(p.text, s...) }
@@ -116,7 +121,7 @@ func (p *printer) fields(v reflect.Value, depth int) {
 	start := len(p.text)
 	for i := range v.NumField() {
 		declared := t.Field(i)
-		if declared.Tag.Get("sim") == "-" {
+		if !p.showHidden && declared.Tag.Get("sim") == "-" {
 			continue
 		}
 		if len(p.text) > start {

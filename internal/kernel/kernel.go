@@ -32,6 +32,9 @@ type World[Node any] interface {
 	// Decode has the guests that boot from now on decode their payloads. It reports false if the run keeps no guests.Account.
 	Decode() bool
 
+	// FullSummary is sim.Summary with the fields that the tag sim:"-" hides.
+	FullSummary(message any) string
+
 	// State is how far the world has started.
 	State() *startup.State
 

@@ -19,6 +19,7 @@ type Restless struct {
 type message struct {
 	from, to   sim.NodeID
 	kind, text string
+	content    string // the text with the fields that reports hide
 }
 
 func (m message) String() string {
@@ -38,7 +39,7 @@ func watchSends(w *sim.World, heartbeat func(sim.Message) bool) *sends {
 		if heartbeat != nil && heartbeat(m) || w.Internals().Guest(uint32(from)) != nil {
 			return
 		}
-		x := message{from, to, kindOf(m), sim.Summary(m)}
+		x := message{from, to, kindOf(m), sim.Summary(m), w.Internals().FullSummary(m)}
 		if s.times[x]++; s.times[x] == 1 {
 			s.order = append(s.order, x)
 		}

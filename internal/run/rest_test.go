@@ -159,6 +159,31 @@ func TestRepeatedMessagesAreOnlyListed(t *testing.T) {
 	}
 }
 
+func TestMessagesThatDifferInAHiddenFieldAreNotRepeated(t *testing.T) {
+	type chunk struct {
+		Offset int `sim:"-"`
+	}
+	for stride, want := range []int{1, 0} {
+		s := run.System{Chaos: time.Second, Quiet: time.Minute, Build: func(s *run.Setup) {
+			s.World.AddServer(sim.Go(func(p *sim.Proc) {
+				for offset := 0; ; offset += stride {
+					p.Send(sim.Client(1), chunk{offset})
+					p.Sleep(10 * time.Millisecond)
+				}
+			}))
+			s.World.AddClient(sim.Go(func(p *sim.Proc) { p.Sleep(2 * time.Second) }))
+			s.Rest = &run.Rest{Bound: time.Second, Hold: 100 * time.Millisecond}
+		}}
+		r, err := s.Run(faults.Plan{Version: faults.Version, Seed: 1}, run.Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if len(r.Restless) != want {
+			t.Errorf("with a stride of %d, got %v, want %d repeated messages", stride, r.Restless, want)
+		}
+	}
+}
+
 func TestOutagesAreForHuntsOnly(t *testing.T) {
 	s := run.System{
 		Model: faults.Model{Kinds: []faults.Kind{"filter"}, Most: time.Second}, Chaos: 5 * time.Second,
