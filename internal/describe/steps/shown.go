@@ -11,7 +11,9 @@ import (
 )
 
 // Opaque reports whether a struct is part of the simulator, a library or the test, and not of the protocol.
-func Opaque(t reflect.Type) bool {
+func Opaque(t reflect.Type) bool { return traitsOf(t).opaque }
+
+func isOpaque(t reflect.Type) bool {
 	pkg := t.PkgPath()
 	return slices.Contains(opaquePackages, pkg) || strings.HasPrefix(pkg, "math/rand") || isUtility(pkg, t.Name(), mainModule())
 }
@@ -42,7 +44,9 @@ var mainModule = sync.OnceValue(func() string {
 
 // IsProtobuf reports whether a type is a protobuf message or a pointer to one. The String method of such a message
 // changes it, and its text differs between builds.
-func IsProtobuf(t reflect.Type) bool {
+func IsProtobuf(t reflect.Type) bool { return traitsOf(t).protobuf }
+
+func isProtobuf(t reflect.Type) bool {
 	if t.Kind() == reflect.Struct {
 		t = reflect.PointerTo(t)
 	}
@@ -57,21 +61,32 @@ func IsProtobuf(t reflect.Type) bool {
 	return true
 }
 
-var shownFields sync.Map // by type
-
 // Fields returns the fields of a struct that reports show. Those that hold a library's struct come after the others.
-func Fields(t reflect.Type) []reflect.StructField {
-	if all, ok := shownFields.Load(t); ok {
-		return all.([]reflect.StructField)
+func Fields(t reflect.Type) []reflect.StructField { return traitsOf(t).fields }
+
+// traits are the answers about a type. They are cached, because they are needed for every value that is read.
+type traits struct {
+	opaque, protobuf bool
+	fields           []reflect.StructField
+}
+
+var knownTraits sync.Map // by type
+
+func traitsOf(t reflect.Type) *traits {
+	if known, ok := knownTraits.Load(t); ok {
+		return known.(*traits)
 	}
-	all := fieldsOf(t, mainModule())
-	shownFields.Store(t, all)
-	return all
+	out := &traits{opaque: isOpaque(t), protobuf: isProtobuf(t)}
+	if t.Kind() == reflect.Struct {
+		out.fields = fieldsOf(t, mainModule())
+	}
+	knownTraits.Store(t, out)
+	return out
 }
 
 func fieldsOf(t reflect.Type, module string) []reflect.StructField {
 	var own, foreign []reflect.StructField
-	isMessage := IsProtobuf(t)
+	isMessage := isProtobuf(t)
 	for f := range t.Fields() {
 		held := f.Type
 		if held.Kind() == reflect.Pointer {

@@ -89,8 +89,11 @@ func (c *copier) copy(v reflect.Value, depth int) *value {
 		return &value{text: "…", cut: true}
 	case v.Kind() == reflect.Interface:
 		return c.copy(v.Elem(), depth)
+	case v.Type().NumMethod() == 0:
+		return c.content(v, depth)
 	}
-	switch x := v.Interface().(type) {
+	boxed := v.Interface()
+	switch x := boxed.(type) {
 	case sim.ReplyTo:
 		return &value{text: x.Node().String(), zero: v.IsZero()}
 	case time.Time:
@@ -107,7 +110,7 @@ func (c *copier) copy(v reflect.Value, depth int) *value {
 	if out == nil || c.cycles > cycles || c.cuts > cuts { // a String method might follow the pointers for ever
 		return out
 	}
-	if s, ok := v.Interface().(fmt.Stringer); ok && out.text != "nil" && depth > 0 && !steps.IsProtobuf(v.Type()) {
+	if s, ok := boxed.(fmt.Stringer); ok && out.text != "nil" && depth > 0 && !steps.IsProtobuf(v.Type()) {
 		if text := fmt.Sprint(s); out.shape != record || isVocabulary(v.Type()) || !out.omittedBy(text) {
 			out.text, out.own = cmp.Or(text, `""`), true
 		}
@@ -146,7 +149,19 @@ func (c *copier) content(v reflect.Value, depth int) *value {
 	case reflect.String:
 		return &value{text: quoted(v.String()), zero: v.Len() == 0}
 	}
-	return &value{text: fmt.Sprint(v.Interface()), zero: v.IsZero()}
+	return &value{text: scalarText(v), zero: v.IsZero()}
+}
+
+// scalarText is fmt.Sprint, but faster for the most common values.
+func scalarText(v reflect.Value) string {
+	switch {
+	case v.Type().NumMethod() > 0:
+	case v.CanInt():
+		return strconv.FormatInt(v.Int(), 10)
+	case v.CanUint():
+		return strconv.FormatUint(v.Uint(), 10)
+	}
+	return fmt.Sprint(v.Interface())
 }
 
 func (c *copier) target(v reflect.Value, depth int) *value {
@@ -236,7 +251,11 @@ func (c *copier) reference(v reflect.Value, depth int) *value {
 
 // field reads one of an addressable struct, even if it is not exported.
 func field(v reflect.Value, i int) reflect.Value {
-	return reflect.NewAt(v.Field(i).Type(), v.Field(i).Addr().UnsafePointer()).Elem()
+	f := v.Field(i)
+	if f.CanInterface() {
+		return f
+	}
+	return reflect.NewAt(f.Type(), unsafe.Pointer(f.UnsafeAddr())).Elem()
 }
 
 // fields prints those that are zero only at the top, and never of a protobuf message.
@@ -259,8 +278,9 @@ func (c *copier) fields(v reflect.Value, depth int) *value {
 		v = addressable
 	}
 	c.seen[pointer{v.Addr().Type(), v.Addr().UnsafePointer()}] = depth
-	out := &value{shape: record}
-	for _, f := range steps.Fields(t) {
+	shown := steps.Fields(t)
+	out := &value{shape: record, parts: make([]*value, 0, len(shown))}
+	for _, f := range shown {
 		i := f.Index[0]
 		part := c.copy(field(v, i), depth+1)
 		switch {
@@ -272,7 +292,7 @@ func (c *copier) fields(v reflect.Value, depth int) *value {
 			out.parts = append(out.parts, part)
 		}
 	}
-	if len(out.parts) == 0 && len(steps.Fields(t)) > 0 {
+	if len(out.parts) == 0 && len(shown) > 0 {
 		return nil
 	}
 	all := depth == 0 && !steps.IsProtobuf(t)
@@ -297,14 +317,14 @@ func (c *copier) entries(v reflect.Value, depth int) *value {
 		c.cuts++
 		return &value{text: fmt.Sprintf("(%d entries)", v.Len())}
 	}
-	var all []entry
+	all := make([]entry, 0, v.Len())
 	for k, x := range v.Seq2() {
 		if key := (&copier{seen: map[pointer]int{}, ofKey: true}).copy(k, depth+1); key != nil {
 			all = append(all, entry{key.text, x})
 		}
 	}
 	slices.SortFunc(all, func(a, b entry) int { return compareKeys(a.key, b.key) })
-	out := &value{shape: table}
+	out := &value{shape: table, parts: make([]*value, 0, len(all))}
 	for _, e := range all {
 		part := cmp.Or(c.copy(e.value, depth+1), &value{text: "_"})
 		part.name = e.key
@@ -325,13 +345,18 @@ func compareKeys(a, b string) int { return cmp.Or(len(a)-len(b), cmp.Compare(a, 
 
 // describe makes the text of a record or table from some of its parts.
 func (v *value) describe(shown func(*value) bool) {
-	var texts []string
+	pieces := make([]string, 0, 64) // on the stack
+	before := "{"
 	for _, p := range v.parts {
 		if shown(p) {
-			texts = append(texts, p.name+":"+p.text)
+			pieces = append(pieces, before, p.name, ":", p.text)
+			before = " "
 		}
 	}
-	v.text, v.zero = "{"+strings.Join(texts, " ")+"}", len(texts) == 0
+	v.text, v.zero = "{}", len(pieces) == 0
+	if !v.zero {
+		v.text = strings.Join(append(pieces, "}"), "")
+	}
 }
 
 func (c *copier) elements(v reflect.Value, depth int) *value {
@@ -342,7 +367,7 @@ func (c *copier) elements(v reflect.Value, depth int) *value {
 		c.cuts++
 		return &value{text: fmt.Sprintf("(%d elements)", v.Len())}
 	}
-	out := &value{shape: list, zero: v.Len() == 0 || v.IsZero()}
+	out := &value{shape: list, zero: v.Len() == 0 || v.IsZero(), parts: make([]*value, 0, v.Len())}
 	for i := range v.Len() {
 		out.parts = append(out.parts, cmp.Or(c.copy(v.Index(i), depth+1), &value{text: "_"}))
 	}
