@@ -1,6 +1,7 @@
 package steps
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/binary"
 	"fmt"
@@ -11,44 +12,92 @@ import (
 	"distsim/sim"
 )
 
-// maxItems is how many elements of a slice or map are printed. They are printed after every step.
+// maxItems is how many elements of a slice or map are printed.
 const maxItems = 16
 
-// printer is text or briefText.
-type printer func(reflect.Value) string
+// A spot is a path in one node. It keeps what it has worked out about the type there, and the latest text.
+type spot struct {
+	at    path
+	index int // in the struct around it
 
-// texts lists the fields at a path of a node. It enters the same structs as a Schema.
-func texts(v reflect.Value, at path, text printer) []sim.Field {
-	switch k := v.Kind(); {
-	case k == reflect.Invalid, k == reflect.Func, k == reflect.Chan:
-		return nil
-	case k == reflect.Interface && !v.IsNil() && v.Type() == reflect.TypeFor[error]():
-	case k == reflect.Interface, k == reflect.Pointer && v.Type().Elem().Kind() == reflect.Struct:
-		return texts(v.Elem(), at, text)
-	case IsPerNode(v.Type()):
-		v = reflect.ValueOf(ByNode(v))
-	case k == reflect.Struct && v.Type() != reflect.TypeFor[time.Time]():
-		return structTexts(v, at, text)
-	}
-	if at.name == "" { // the node is no struct
-		at.name = "value"
-	}
-	return []sim.Field{{Name: at.name, Text: text(v)}}
+	typ    reflect.Type // of the latest value
+	kind   spotKind
+	inside []spot
+
+	text string
+	sum  checksum // of the value that has this text
 }
 
-func structTexts(v reflect.Value, at path, text printer) (out []sim.Field) {
-	t := v.Type()
-	if !at.enters(t) {
-		return nil
+type spotKind uint8
+
+const (
+	skipped spotKind = iota
+	printed
+	perNode
+	indirect // a pointer to a struct, or an interface
+	entered  // a struct
+)
+
+// plan starts afresh for a type. It enters the same structs as a Schema.
+func (s *spot) plan(t reflect.Type) {
+	*s = spot{at: s.at, index: s.index, typ: t}
+	switch k := t.Kind(); {
+	case k == reflect.Func, k == reflect.Chan:
+	case k == reflect.Interface, k == reflect.Pointer && t.Elem().Kind() == reflect.Struct:
+		s.kind, s.inside = indirect, []spot{{at: s.at}}
+	case IsPerNode(t):
+		s.kind = perNode
+	case k != reflect.Struct, t == reflect.TypeFor[time.Time]():
+		s.kind = printed
+	case s.at.enters(t):
+		s.kind = entered
+		for _, f := range Fields(t) {
+			s.inside = append(s.inside, spot{at: s.at.field(t, f), index: f.Index[0]})
+		}
 	}
+}
+
+// appendTexts appends the fields of the value that is now at the spot.
+func (s *spot) appendTexts(out []sim.Field, v reflect.Value, p *printer) []sim.Field {
+	if !v.IsValid() {
+		return out
+	}
+	if v.Type() != s.typ {
+		s.plan(v.Type())
+	}
+	switch {
+	case s.kind == skipped:
+		return out
+	case s.kind == entered:
+		return s.appendFields(out, v, p)
+	case s.kind == indirect && v.Kind() == reflect.Pointer:
+		return s.inside[0].appendTexts(out, v.Elem(), p)
+	case s.kind == indirect && (s.typ != reflect.TypeFor[error]() || v.IsNil()):
+		return s.inside[0].appendTexts(out, exported(v).Elem(), p)
+	}
+	p.update(s, v)
+	return append(out, sim.Field{Name: cmp.Or(s.at.name, "value"), Text: s.text}) // a node may be no struct
+}
+
+func (s *spot) appendFields(out []sim.Field, v reflect.Value, p *printer) []sim.Field {
 	if !v.CanAddr() {
-		v = reflect.Append(reflect.Zero(reflect.SliceOf(t)), v).Index(0) // a copy that has an address
+		addressable := reflect.New(s.typ).Elem()
+		addressable.Set(v)
+		v = addressable
 	}
-	for _, f := range Fields(t) {
-		exported := reflect.NewAt(f.Type, v.Field(f.Index[0]).Addr().UnsafePointer()).Elem()
-		out = append(out, texts(exported, at.field(t, f), text)...)
+	for i := range s.inside {
+		field := &s.inside[i]
+		out = field.appendTexts(out, v.Field(field.index), p)
 	}
 	return out
+}
+
+// exported makes an unexported field readable, through its address.
+func exported(v reflect.Value) reflect.Value {
+	if v.CanInterface() {
+		return v
+	}
+	return reflect.NewAt(v.Type(), v.Addr().UnsafePointer()).Elem()
 }
 
 // IsPerNode reports whether a type is a sim.PerNode.
@@ -109,18 +158,48 @@ func digest(v reflect.Value) (sum uint32) {
 	return sum
 }
 
-// displayBudget is how many bytes of fields a run that is drawn may print: about a second's work.
-const displayBudget = 16 << 20
+// displayBudget is how many values a run that is drawn may compare, plus how many bytes it may print, weighted by
+// their cost: about half a second's work.
+const (
+	displayBudget = 24 << 20
+	byteCost      = 2
+)
 
-// limited is briefText until it has printed so many bytes. After that it prints only numbers and booleans.
-// Otherwise a nested value that keeps growing would take quadratic time.
-func limited(budget int) printer {
-	return func(v reflect.Value) string {
-		if budget <= 0 && v.Kind() > reflect.Complex128 {
-			return "(no longer read, because the fields of this run are too large)"
-		}
-		s := briefText(v)
-		budget -= len(s)
-		return s
+const notRead = "(no longer read, because the fields of this run are too large)"
+
+// A printer prints the values that have changed.
+type printer struct {
+	// A limited printer uses briefText until its budget is spent. After that it prints only numbers and booleans.
+	// Otherwise a nested value that keeps growing would take quadratic time.
+	limited bool
+	budget  int
+}
+
+// update gives a spot the text of its value.
+func (p *printer) update(s *spot, v reflect.Value) {
+	isScalar := v.Kind() <= reflect.Complex128
+	if p.limited && p.budget <= 0 && !isScalar {
+		s.text = notRead
+		return
 	}
+	sum, visited := checksumOf(v, p.limited)
+	if !isScalar {
+		p.budget -= visited
+	}
+	if sum != unknown && sum == s.sum {
+		return
+	}
+	v = exported(v)
+	if s.kind == perNode {
+		v = reflect.ValueOf(ByNode(v))
+	}
+	s.text, s.sum = p.text(v), sum
+	p.budget -= byteCost * len(s.text)
+}
+
+func (p *printer) text(v reflect.Value) string {
+	if p.limited {
+		return briefText(v)
+	}
+	return text(v)
 }

@@ -18,29 +18,33 @@ type Watcher struct {
 	world     *sim.World      // see Display
 	displayed display.Changes // likewise
 
-	print  printer
-	nodes  map[sim.NodeID]*watched
-	latest sim.Core // of the record that begins the running step
-	seq    uint64   // its number
+	printer printer
+	view    sim.View    // of the running step's node
+	spare   []sim.Field // memory for its fields
+	nodes   map[sim.NodeID]*watched
+	latest  sim.Core // of the record that begins the running step
+	seq     uint64   // its number
 }
 
 // watched is the running incarnation of a node.
 type watched struct {
-	root   sim.Node
-	fields []sim.Field    // after its latest step
-	items  []display.Item // likewise
+	root    sim.Node
+	spot    spot           // of root
+	renamed []string       // see besideView
+	fields  []sim.Field    // after its latest step
+	items   []display.Item // likewise
 }
 
 // NewWatcher returns a watcher for one run.
 func NewWatcher() *Watcher {
-	return &Watcher{Changes: map[uint64][]sim.Field{}, print: text, nodes: map[sim.NodeID]*watched{}}
+	return &Watcher{Changes: map[uint64][]sim.Field{}, nodes: map[sim.NodeID]*watched{}}
 }
 
 // Display makes the watcher collect what the player draws too. The result is filled in while the world runs.
 func (w *Watcher) Display(world *sim.World) display.Changes {
 	w.world = world
 	w.displayed = display.Changes{}
-	w.print = limited(displayBudget)
+	w.printer = printer{limited: true, budget: displayBudget}
 	return w.displayed
 }
 
@@ -113,43 +117,65 @@ func (w *Watcher) readItems(n *watched) {
 }
 
 func (w *Watcher) readFields(n *watched) {
-	var view sim.View
+	w.view.Fields = w.view.Fields[:0]
 	if viewer, ok := n.root.(sim.Viewer); ok {
-		viewer.View(&view)
+		viewer.View(&w.view)
 	}
-	inView := func(f sim.Field) bool {
-		return slices.ContainsFunc(view.Fields, func(shown sim.Field) bool { return strings.EqualFold(shown.Name, f.Name) })
+	now := n.spot.appendTexts(w.spare[:0], reflect.ValueOf(n.root), &w.printer)
+	now = n.besideView(now, w.view.Fields)
+	if changes := changed(n.fields, now, w.view.Fields); changes != nil {
+		w.Changes[w.seq] = append(w.Changes[w.seq], changes...)
 	}
-	now := texts(reflect.ValueOf(n.root), path{}, w.print)
-	n.renameNamesakes(now, view.Fields)
-	now = slices.DeleteFunc(now, inView)
-	for _, f := range now {
-		if !slices.Contains(n.fields, f) {
-			w.Changes[w.seq] = append(w.Changes[w.seq], f)
-		}
-	}
-	for _, old := range n.fields {
-		gone := !slices.ContainsFunc(now, func(f sim.Field) bool { return f.Name == old.Name })
-		if gone && !inView(old) { // as behind a pointer that is now nil
-			w.Changes[w.seq] = append(w.Changes[w.seq], sim.Field{Name: old.Name})
-		}
-	}
-	n.fields = now
+	n.fields, w.spare = now, n.fields
 }
 
-// renameNamesakes keeps the fields that a number in the View would hide, although they hold something else:
-// a log beside its length, for example.
-func (n *watched) renameNamesakes(own, view []sim.Field) {
-	for i, f := range own {
-		name := f.Name + "(field)"
-		differs := func(shown sim.Field) bool {
-			return strings.EqualFold(shown.Name, f.Name) && isNumber(shown.Value()) && shown.Value() != f.Text
-		}
-		differed := func(old sim.Field) bool { return old.Name == name }
-		if slices.ContainsFunc(view, differs) || slices.ContainsFunc(n.fields, differed) {
-			own[i].Name = name
+// changed lists the fields that are new or have a new text, and then, without a text, those that have gone.
+func changed(old, now, view []sim.Field) (changes []sim.Field) {
+	for i, f := range now {
+		stays := i < len(old) && old[i] == f || slices.Contains(old, f)
+		if !stays {
+			changes = append(changes, f)
 		}
 	}
+	for i, f := range old {
+		hasName := func(other sim.Field) bool { return other.Name == f.Name }
+		stays := i < len(now) && hasName(now[i]) || slices.ContainsFunc(now, hasName)
+		if !stays && namesake(view, f.Name) == nil { // as behind a pointer that is now nil
+			changes = append(changes, sim.Field{Name: f.Name})
+		}
+	}
+	return changes
+}
+
+// besideView removes the fields that a View shows. It renames and keeps those that a number in the View would hide,
+// although they have held something else: a log beside its length, for example.
+func (n *watched) besideView(own, view []sim.Field) []sim.Field {
+	kept := own[:0]
+	for _, f := range own {
+		shown := namesake(view, f.Name)
+		switch {
+		case slices.Contains(n.renamed, f.Name):
+			f.Name += "(field)"
+		case shown == nil:
+		case isNumber(shown.Value()) && shown.Value() != f.Text:
+			n.renamed = append(n.renamed, f.Name)
+			f.Name += "(field)"
+		default:
+			continue
+		}
+		kept = append(kept, f)
+	}
+	return kept
+}
+
+// namesake returns the field of a View that has a name, in any case; nil if there is none.
+func namesake(view []sim.Field, name string) *sim.Field {
+	for i := range view {
+		if len(view[i].Name) == len(name) && strings.EqualFold(view[i].Name, name) {
+			return &view[i]
+		}
+	}
+	return nil
 }
 
 func isNumber(text string) bool {
