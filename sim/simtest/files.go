@@ -48,6 +48,7 @@ func (r *runner) filesOf(o *Outcome, plan string) files {
 	report := page.Run{Title: fmt.Sprintf("%s, seed %d", r.site.test, o.Plan.Seed), Result: o.record, Stories: o.stories,
 		Debug: r.site.debug(plan, o.Result, o.step()), Again: o.again, Account: o.account}
 	if told, _ := o.outlined(); told != nil {
+		o.outline = told // for the message, and for a second version of the page
 		report.Stories = outline.First(told, o.stories)
 	}
 	if s := o.small; s != nil && !s.shrunk { // the run itself is explained
