@@ -137,6 +137,7 @@ func (r *runner) report(t testing.TB, o *Outcome, a attempt) {
 	var text string
 	interrupts.hold()
 	defer interrupts.release(func() { sayLast(t, text) })
+	r.ballast.allocate() // a failure is followed by many runs
 	r.confirm(t, o, a)
 	if !o.asserted {
 		o.again = r.repeater(t)

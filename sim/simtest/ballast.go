@@ -11,8 +11,13 @@ type ballast struct {
 
 // after allocates it once a test has made enough runs to pay for the larger heap.
 func (b *ballast) after(runs uint64) {
-	const enough, size = 30, 16 << 20
+	const enough = 30
 	if runs >= enough {
-		b.once.Do(func() { b.memory = make([]byte, size) })
+		b.allocate()
 	}
+}
+
+func (b *ballast) allocate() {
+	const size = 16 << 20
+	b.once.Do(func() { b.memory = make([]byte, size) })
 }
