@@ -16,11 +16,15 @@ const None = -1
 
 // Entries has the index in a list for each fault of t.Struck. No index occurs twice. The trace must have its records.
 func Entries(list []faults.Entry, t *sim.Trace) (indexes []int) {
+	texts := make([]string, len(list))
+	for i, x := range list {
+		texts[i] = x.Fault.String()
+	}
 	taken := make([]bool, len(list))
 	for _, struck := range t.Struck {
 		r, best := t.At(struck.Fault), None
 		for i, x := range list {
-			if !taken[i] && strings.HasPrefix(r.Text, x.Fault.String()) && (best == None || fit(x, r) > fit(list[best], r)) {
+			if !taken[i] && strings.HasPrefix(r.Text, texts[i]) && (best == None || fit(x, r) > fit(list[best], r)) {
 				best = i
 			}
 		}
