@@ -25,6 +25,9 @@ type Story struct {
 	// MoreFaults counts the needed faults that an outline does not show. If none was tested, any may be needed.
 	MoreFaults int `json:"-"`
 
+	// Needed is how many faults reruns have shown to be both enough and needed; 0 if that is not known.
+	Needed int `json:"-"`
+
 	// Of a liveness violation of guests: who waits for whom, from the waiting operation to the root.
 	Waits []Wait `json:"waits,omitempty"`
 

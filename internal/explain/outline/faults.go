@@ -10,6 +10,7 @@ import (
 	"distsim/internal/describe/story"
 	"distsim/internal/describe/values"
 	"distsim/internal/explain/account"
+	"distsim/internal/lazyregexp"
 	"distsim/internal/plan/faultkind"
 	"distsim/internal/text/phrase"
 	"distsim/sim"
@@ -300,10 +301,14 @@ func (b *builder) typeOf(r *sim.Record) string {
 	return phrase.Bare(name)
 }
 
+// encoding matches the bytes that follow a message's own summary.
+var encoding = lazyregexp.New(`; \w+:\(\d+ bytes #\w+\)}$`)
+
 // message is that of a record, with its fields.
 func (b *builder) message(r *sim.Record) string {
 	const longest = 80
-	switch fields := values.Shorten(cmp.Or(b.values.Steps[r.Seq].Got, r.Text), longest); {
+	got := encoding.ReplaceAllString(b.values.Steps[r.Seq].Got, "}")
+	switch fields := values.Shorten(cmp.Or(got, r.Text), longest); {
 	case fields == "" || fields == "{}":
 		return b.typeOf(r)
 	case fields[0] == '{':

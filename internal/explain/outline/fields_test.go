@@ -76,3 +76,21 @@ func TestStepsShowEachFieldOfTheUserOnce(t *testing.T) {
 		t.Errorf("the summary has a hidden field: %s", got)
 	}
 }
+
+// unviewed has no View.
+type unviewed struct{ hs *hardState }
+
+func (u *unviewed) Step(_ *sim.Env, _ sim.NodeID, m sim.Message) {
+	if _, ok := m.(beat); ok {
+		u.hs = &hardState{Term: new(uint64(7)), sizeCache: 3}
+	}
+}
+
+func TestTheViolationOfANodeWithoutAViewShowsItsChange(t *testing.T) {
+	rows, _ := outlineAndSteps(t, func(s *run.Setup) {
+		s.World.AddServer(func() sim.Node { return &unviewed{hs: &hardState{}} })
+		s.World.AddServer(sim.Go(beats))
+		never(s, "the term is not zero", func(u *unviewed) bool { return u.hs.Term != nil })
+	}, "faults: []\n")
+	golden.InOrder(t, rows, "✗", "the term is not zero (n1: hs.Term nil→7)\n")
+}

@@ -7,7 +7,7 @@
 //
 // Contents: needed.go which faults are needed · stop.go whether the servers that the liveness check stops are ·
 // faults.go their rows · events.go leaders, operations and earlier violations ·
-// states.go changes of state · guests.go the calls and log lines of programs with sockets ·
+// states.go changes of state · snapshots.go those of snapshots · guests.go the calls and log lines of programs with sockets ·
 // stall.go the way into a stall · lag.go a new leader that is behind · text.go the layout.
 package outline
 
@@ -59,6 +59,9 @@ func Of(s reduce.Subject, r *run.Result, property string, o Options) *story.Stor
 	out.Steps = b.steps()
 	out.Waits = b.withoutOtherItems(out.Waits)
 	out.MoreFaults = b.hiddenFaults(out.Steps)
+	if b.needs.tested && b.needs.each && !b.needs.pinned {
+		out.Needed = b.needs.count
+	}
 	b.nameLives(&out)
 	return &out
 }
@@ -144,7 +147,7 @@ func (b *builder) steps() []story.Step {
 		steps = b.withoutRepeats(steps)
 	}
 	for i := range steps {
-		steps[i].Note += b.sentBeforeCrash(steps[i])
+		steps[i].Note = joined(steps[i].Note+b.sentBeforeCrash(steps[i]), b.origin(steps[i]))
 	}
 	end := b.end()
 	if b.needs.tested {
@@ -153,7 +156,7 @@ func (b *builder) steps() []story.Step {
 	if r := b.trace.At(end.Record); b.teller.Belated(r.Seq) && b.finding.Verdict != checker.Stalled && !b.sockets {
 		end.Note = joined(end.Note, b.journey(r))
 	}
-	end.Note = joined(end.Note, b.lag())
+	end.Note = cmp.Or(joined(end.Note, b.lag()), b.lastChanges())
 	return append(steps, end)
 }
 

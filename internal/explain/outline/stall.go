@@ -22,6 +22,8 @@ type stall struct {
 	routine map[kind]bool
 	steps   []uint64    // the last ones of the stuck servers that are not routine, the latest first
 	message *sim.Record // the last send to one of them that is not routine, preferably a lost one; may be nil
+
+	narrowed bool // steps has only those of the server that has missed the message
 }
 
 // A kind is what steps or sends have in common if they differ only in their numbers.
@@ -62,7 +64,7 @@ func (b *builder) findStall() *stall {
 	}
 	talks := map[[2]sim.NodeID]bool{} // the first has reached the second in that half
 	var reached []sim.NodeID          // by a later message that is not routine
-	for seq := b.last; seq > 0 && len(s.steps) < mostSteps; seq-- {
+	for seq := b.last; seq > 0; seq-- {
 		r := b.trace.At(seq)
 		isStep := r.Kind == sim.KindDeliver || r.Kind == sim.KindTimer
 		switch {
@@ -83,6 +85,13 @@ func (b *builder) findStall() *stall {
 			}
 		}
 	}
+	if s.message != nil && b.loss(s.message) != "" { // the other servers may have gone on without its receiver
+		own := slices.DeleteFunc(slices.Clone(s.steps), func(seq uint64) bool { return b.trace.At(seq).Node != s.message.Peer })
+		if len(own) > 0 {
+			s.steps, s.narrowed = own, true
+		}
+	}
+	s.steps = s.steps[:min(len(s.steps), mostSteps)]
 	return s
 }
 
@@ -149,8 +158,10 @@ func (b *builder) addStall() {
 	}
 }
 
-// addLastChange tells the last step that has changed fields which the routine leaves alone. It returns its record, or 0.
+// addLastChange tells the last step that has changed fields which the routine leaves alone. It ignores a deep field that
+// has changed often, such as a library's counter of heartbeats. It returns the step's record, or 0.
 func (b *builder) addLastChange() uint64 {
+	const often = 3
 	name := func(c values.Change) string { return indices.ReplaceAllString(c.Field, "") }
 	routine := map[string]bool{}
 	for seq := b.stall.middle; seq <= b.last; seq++ {
@@ -162,16 +173,28 @@ func (b *builder) addLastChange() uint64 {
 			routine[r.Node.String()+name(c)] = true
 		}
 	}
+	times := map[string]int{}
+	for _, seq := range b.stall.steps {
+		for _, c := range b.values.Steps[seq].Changes {
+			times[b.trace.At(seq).Node.String()+c.Field]++
+		}
+	}
+	last := "the last change before the stall"
+	if b.stall.narrowed {
+		last = "its last change before the stall"
+	}
 	for _, seq := range b.stall.steps {
 		r := b.trace.At(seq)
 		isRoutine := func(c values.Change) bool { return routine[r.Node.String()+name(c)] }
+		isCounter := func(c values.Change) bool { return isDeep(c) && times[r.Node.String()+c.Field] > often }
 		changes := slices.DeleteFunc(b.changesOf(r), isRoutine)
 		if len(changes) == 0 {
 			changes = slices.DeleteFunc(withoutHashes(b.values.Steps[seq].Changes), isRoutine)
 		}
+		changes = slices.DeleteFunc(changes, isCounter)
 		if len(changes) > 0 {
 			text := fmt.Sprintf("%v: %s", r.Node, listed(changes, values.Change.String))
-			b.add(seq, text, joined(b.occasion(r, b.message), "the last change before the stall"), ofEffect)
+			b.add(seq, text, joined(b.occasion(r, b.message), last), ofEffect)
 			return seq
 		}
 	}
@@ -209,11 +232,19 @@ func (b *builder) stateAbout(send *sim.Record) string {
 	if len(about) == 0 {
 		return ""
 	}
+	about = preferring(about, func(c values.Change) bool { return !digits.MatchString(c.To) }) // a state says more than an index
 	return fmt.Sprintf("%v: %s", send.Node, listed(about, values.Change.String))
 }
 
-// isRoutine reports whether a step of the summary is only one of those that a server repeats in a stall.
+// isRoutine reports whether a step of the summary is only one of those that a server repeats in a stall, or the loss of a
+// message to a server that the liveness check stops anyway.
 func (b *builder) isRoutine(s story.Step) bool {
+	if b.stall == nil {
+		return false
+	}
+	if r := b.trace.At(s.Record); r.Kind == sim.KindMiss || r.Kind == sim.KindSend && r.Fate.Gone() {
+		return b.isStopped(r.To())
+	}
 	bare := strings.Contains(s.Text, " changes from ") || strings.Contains(s.Text, " receives from ")
-	return b.stall != nil && s.Record >= b.stall.middle && bare
+	return s.Record >= b.stall.middle && bare
 }

@@ -17,11 +17,11 @@ import (
 )
 
 var (
-	numbers   = lazyregexp.New(`\b\d[\d.]*([nµm]?s)?\b`)
-	opaque    = lazyregexp.New(`\d{9}|^[0-9a-f]{8,16}$|bytes #|\d(ns|µs|ms|s)\b`) // a hash or a time
-	nested    = lazyregexp.New(`[[{][^][{}]*[]}]`)
-	snapshots = lazyregexp.New(`(?i)snap|checkpoint|compact`)
-	logs      = lazyregexp.New(`(?i)(log|entries)(\[|$)`)
+	numbers = lazyregexp.New(`\b\d[\d.]*([nµm]?s)?\b`)
+	opaque  = lazyregexp.New(`\d{9}|^[0-9a-f]{8,16}$|bytes #|\d(ns|µs|ms|s)\b`) // a hash or a time
+	nested  = lazyregexp.New(`[[{][^][{}]*[]}]`)
+	keys    = lazyregexp.New(`\[[^]]*]`)
+	logs    = lazyregexp.New(`(?i)(log|entries)(\[|$)`)
 )
 
 // readValues repeats the run to read the fields of its nodes in the last steps, at its restarts, and on the way
@@ -93,17 +93,31 @@ func lastName(field string) string { return field[strings.LastIndex(field, ".")+
 // changes is changesOf in a few words.
 func (b *builder) changes(r *sim.Record) string { return listed(b.changesOf(r), values.Change.String) }
 
+// listed prints a few changes. Of too many it leaves out the deep ones, if there are others.
 func listed(all []values.Change, text func(values.Change) string) string {
 	const most, longest = 3, 60
+	shown := all
+	if shallow := slices.DeleteFunc(slices.Clone(all), isDeep); len(all) > most && len(shallow) > 0 {
+		shown = shallow
+	}
 	var texts []string
-	for _, c := range all[:min(len(all), most)] {
+	for _, c := range shown[:min(len(shown), most)] {
 		c.From, c.To = values.Shorten(c.From, longest), values.Shorten(c.To, longest)
 		texts = append(texts, text(c))
 	}
-	if more := len(all) - most; more > 0 {
+	if more := len(all) - len(texts); more > 0 {
 		texts = append(texts, english.Plural(more, "more field"))
 	}
 	return strings.Join(texts, ", ")
+}
+
+// isDeep reports whether a field is so far inside its node that it probably belongs to a library.
+func isDeep(c values.Change) bool { return strings.Count(keys.ReplaceAllString(c.Field, ""), ".") >= 3 }
+
+// preferring moves some changes to the front.
+func preferring(all []values.Change, first func(values.Change) bool) []values.Change {
+	rest := slices.DeleteFunc(slices.Clone(all), first)
+	return append(slices.DeleteFunc(slices.Clone(all), func(c values.Change) bool { return !first(c) }), rest...)
 }
 
 // addChange has a row for some changes of a step, with what began it.
@@ -128,14 +142,27 @@ func (b *builder) occasion(r *sim.Record, message func(*sim.Record) string) stri
 
 // addStates tells the changes of state that bear on the violation.
 func (b *builder) addStates() {
-	hasView := slices.ContainsFunc(b.trace.Records(), func(r sim.Record) bool { return r.Node.IsServer() && len(r.Fields) > 0 })
 	switch {
-	case !hasView:
+	case !b.hasView():
 		b.addItemChanges()
 	case !b.addWords() && !b.hasLeader():
 		b.addItemMessages()
 	}
 	b.addSnapshots()
+}
+
+// lastChanges are those of the step that violates an invariant, if the user's node has no View.
+func (b *builder) lastChanges() string {
+	r := b.trace.At(b.end().Record)
+	violates := slices.Contains(b.finding.Nodes, r.Node) && len(b.finding.Ops) == 0 && b.stall == nil
+	if !violates || !b.values.Custom || b.hasView() || r.Kind == sim.KindBoot || b.changes(r) == "" {
+		return ""
+	}
+	return b.names.In(fmt.Sprintf("%v: %s", r.Node, b.changes(r)))
+}
+
+func (b *builder) hasView() bool {
+	return slices.ContainsFunc(b.trace.Records(), func(r sim.Record) bool { return r.Node.IsServer() && len(r.Fields) > 0 })
 }
 
 // A word is a change of a server's View in more than its numbers: a decision, a holder, a member.
@@ -304,27 +331,6 @@ func (b *builder) addRemovals() {
 		if len(removals) > 0 && r.Node.IsServer() {
 			b.addChange(r, removals, ofEffect)
 			shown++
-		}
-	}
-}
-
-// addSnapshots tells the last snapshot of each server that the violation names, by the names of its fields.
-func (b *builder) addSnapshots() {
-	for _, node := range b.finding.Nodes {
-		for seq := b.last; seq > 0 && node.IsServer(); seq-- {
-			r := b.trace.At(seq)
-			if r.Node != node || r.Kind == sim.KindBoot {
-				continue
-			}
-			other := func(c values.Change) bool { return !snapshots.MatchString(c.Field) }
-			about := slices.DeleteFunc(slices.Clone(b.values.Steps[seq].Changes), other)
-			if len(r.Fields) > 0 && slices.ContainsFunc(r.Fields, func(f sim.Field) bool { return snapshots.MatchString(f.Name) }) {
-				about = slices.DeleteFunc(b.changesOf(r), other)
-			}
-			if len(about) > 0 {
-				b.addChange(r, about, background)
-				break
-			}
 		}
 	}
 }

@@ -5,8 +5,10 @@ import (
 	"strings"
 
 	"distsim/faults"
+	"distsim/internal/describe/story"
 	"distsim/internal/run"
 	"distsim/internal/shrink/reduce"
+	"distsim/sim"
 )
 
 // A stop is what the liveness check has done to some servers before the violation. No plan lists it.
@@ -52,4 +54,21 @@ func (s stop) sentence() string {
 		return " But " + s.words + ", and with all servers healthy this does not happen."
 	}
 	return " Although " + s.words + ", the property is also violated if all servers stay healthy."
+}
+
+// isStopped reports whether the liveness check stops a server.
+func (b *builder) isStopped(id sim.NodeID) bool {
+	return b.result.Liveness != nil && slices.Contains(b.result.Liveness.Stopped, id)
+}
+
+// origin says that the fault of a row is one of the liveness check, which no plan lists; "" for any other row.
+func (b *builder) origin(s story.Step) string {
+	stops := func(f sim.Struck) bool {
+		return f.Fault == s.Record && !b.needs.planned[f.Fault] && slices.ContainsFunc(f.Nodes, b.isStopped)
+	}
+	begun := func(p run.Phase) bool { return p.Name == "core" && p.From <= sim.Time(s.AtNS) }
+	if strings.Contains(s.Text+s.Note, "liveness check") || !slices.ContainsFunc(b.result.Phases, begun) || !slices.ContainsFunc(b.trace.Struck, stops) {
+		return ""
+	}
+	return "by the liveness check"
 }

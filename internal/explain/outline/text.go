@@ -18,6 +18,8 @@ const Width = 120
 var (
 	article = lazyregexp.New(`^(An?|The) `)
 
+	quoted = lazyregexp.New(`"(?:[^"\\]|\\.)*"`)
+
 	// anomaly is how the detail of a history checker begins if it can name one.
 	anomaly = lazyregexp.New(`^([a-z]+(?:[ -][a-z]+){1,2}): `)
 )
@@ -29,6 +31,11 @@ func Text(s *story.Story, f *run.Finding, width int) string {
 	told := *s
 	told.Headline = title(s, f)
 	told.Steps = inOwnWords(s.Steps, s.Detail)
+	claim := f.Evidence.Claim(s.Detail)
+	isNews := !says(&told, claim) && !showsAnomaly(s, f)
+	for i, step := range told.Steps {
+		told.Steps[i].Text, told.Steps[i].Note = unescaped(step.Text), unescaped(step.Note)
+	}
 	var b strings.Builder
 	_ = told.WriteText(&b, width) // a Builder cannot fail
 	paragraph := func(label, text string) {
@@ -38,12 +45,24 @@ func Text(s *story.Story, f *run.Finding, width int) string {
 			label = "  "
 		}
 	}
-	if claim := f.Evidence.Claim(s.Detail); !says(&told, claim) && !showsAnomaly(s, f) {
+	if isNews {
 		paragraph("Detail: ", claim)
 	}
 	paragraph("Note: ", f.Evidence.Note)
 	paragraph("", s.Tested)
 	return b.String()
+}
+
+// unescaped puts a string in backquotes if it only has escapes for its quotes, as JSON does.
+func unescaped(text string) string {
+	return quoted.ReplaceAllStringFunc(text, func(literal string) string {
+		inner := literal[1 : len(literal)-1]
+		raw := strings.ReplaceAll(inner, `\"`, `"`)
+		if raw == inner || strings.ContainsAny(raw, "`\\") {
+			return literal
+		}
+		return "`" + raw + "`"
+	})
 }
 
 func title(s *story.Story, f *run.Finding) string {
