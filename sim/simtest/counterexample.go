@@ -40,9 +40,9 @@ func (m *message) briefly(s *small) {
 	case a == nil:
 		last.line(0, behindV, "more")
 	case a.Whole() || a.Stall != nil:
-		last.line(0, "%s (%v). "+behindV, s.title(), a, "steps and totals")
+		last.line(0, "%s (%v). "+behindV, s.title(), s.qualified(a.String()), "steps and totals")
 	default:
-		last.line(0, "%s (%v). "+behindV, s.title(), a.Size, "more")
+		last.line(0, "%s (%v). "+behindV, s.title(), s.qualified(a.Size.String()), "more")
 	}
 	outline, hints := s.why.Outline(textWidth), s.why.Hints(textWidth)
 	room := func() int { return m.o.screen - strings.Count(first.String()+last.String(), "\n") }
@@ -58,6 +58,15 @@ func (s *small) title() string {
 		return "Shrunk counterexample"
 	}
 	return "Counterexample"
+}
+
+// qualified adds to the size of a counterexample how many of its faults are needed, if the outline has named fewer.
+func (s *small) qualified(size string) string {
+	needed, all := s.why.Needed(), s.why.Account.Faults
+	if needed == 0 || needed >= all {
+		return size
+	}
+	return strings.Replace(size, count(all, "fault"), fmt.Sprintf("%d of %d faults needed", needed, all), 1)
 }
 
 // afterSteps ends a counterexample. A panic's stack gets so many lines.

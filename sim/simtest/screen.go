@@ -4,12 +4,15 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"distsim/internal/lazyregexp"
 )
 
 // Without -v, the output of a failing test fits one screen.
 const (
 	screenLines = 40
 	frameLines  = 7  // that go test and the summary put around a report
+	rapidLines  = 4  // that rapid adds to those
 	bodyLines   = 25 // of a report before its footer
 	leastStack  = 10 // lines of a panic's stack, even if the outline must give way
 )
@@ -19,7 +22,11 @@ func (r *runner) fitScreen(o *Outcome, a attempt, footer string) {
 	if testing.Verbose() || a.whole || o.Result.Guests.Any() {
 		return
 	}
-	o.screen = max(min(bodyLines, screenLines-frameLines-strings.Count(footer, "\n")), 1)
+	room := screenLines - frameLines - strings.Count(footer, "\n")
+	if r.draw != nil {
+		room -= rapidLines
+	}
+	o.screen = max(min(bodyLines, room), 1)
 	r.brief.Store(true)
 }
 
@@ -34,14 +41,24 @@ func (r *runner) totals() string {
 }
 
 // shortened fits an outline and its hints into so many lines, if it can. It cuts off the ends of the hints, then leaves
-// the hints out, and then cuts off the ends of the unmarked rows.
+// the hints out, then cuts off the ends of the unmarked rows, and at last leaves out the earliest of those.
 func shortened(outline, hints string, room int) string {
 	left := room - strings.Count(outline, "\n")
 	if hints = clipped(hints, '?', left); strings.Count(hints, "\n") <= left {
 		return outline + hints
 	}
-	return clipped(outline, ' ', room)
+	lines := slices.Collect(strings.Lines(clipped(outline, ' ', room)))
+	for len(lines) > room {
+		i := slices.IndexFunc(lines, unmarkedRow.MatchString)
+		if i < 0 {
+			break
+		}
+		lines = slices.Delete(lines, i, i+1)
+	}
+	return strings.Join(lines, "")
 }
+
+var unmarkedRow = lazyregexp.New(`^ {2,4}\d+ +\d+\.\d+s  `)
 
 // clipped removes wrapped lines from the rows with a mark until a text has so many lines. Long and early rows come first.
 func clipped(text string, mark byte, room int) string {

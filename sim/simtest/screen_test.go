@@ -31,7 +31,8 @@ func TestHintsGiveWayBeforeTheOutline(t *testing.T) {
 		7: rows + hints,
 		6: rows + "Hints:\n? 0.003s  a long …\n",
 		5: rows,
-		1: fault + "  2   0.002s  a long …\n",
+		3: fault + "  2   0.002s  a long …\n",
+		1: fault,
 	} {
 		if got := shortened(rows, hints, room); got != want {
 			t.Errorf("in %d lines: got\n%s\nwant\n%s", room, got, want)

@@ -1,10 +1,12 @@
 package simtest
 
 import (
+	"path"
 	"slices"
 	"strings"
 
 	"distsim/internal/guests/stacks"
+	"distsim/internal/lazyregexp"
 	"distsim/internal/self"
 )
 
@@ -18,7 +20,7 @@ func (m *message) stack(stack string, room int) {
 	}
 	lines, most := trimStack(stack), handlerStackLines
 	if m.o.screen > 0 {
-		most = min(most, room-2)
+		lines, most = oneLineEach(lines), min(most, room-2)
 	}
 	switch {
 	case m.whole:
@@ -36,6 +38,24 @@ func (m *message) stack(stack string, room int) {
 		m.line(2, "%s", l)
 	}
 }
+
+// oneLineEach joins the two lines of each frame, and leaves out its arguments and its folder. A screen then also has room
+// for the user's frames below those of a library.
+func oneLineEach(lines []string) (frames []string) {
+	for _, line := range lines {
+		place, isPlace := strings.CutPrefix(line, "\t")
+		if !isPlace || len(frames) == 0 {
+			frames = append(frames, line)
+			continue
+		}
+		place, _, _ = strings.Cut(place, " +0x")
+		frame := &frames[len(frames)-1]
+		*frame = frameArguments.ReplaceAllString(*frame, "") + " (" + path.Base(place) + ")"
+	}
+	return frames
+}
+
+var frameArguments = lazyregexp.New(`\([^()]*\)$`)
 
 // trimStack keeps the frames between the panic and who called the code under test:
 // the scheduler, a Proc, or what asks Check and Judge.

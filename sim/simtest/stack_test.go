@@ -29,3 +29,11 @@ func TestStacksOfGuestsKeepToTheirRoom(t *testing.T) {
 		}
 	}
 }
+
+func TestABriefStackHasALineForEachFrame(t *testing.T) {
+	m := &message{o: &Outcome{Result: &run.Result{}, screen: bodyLines}}
+	m.stack("log.(*Logger).Panicf(0x1b, {0x10?, 0x7e?})\n\t/go/src/log/log.go:319 +0x89\nkv.check(...)\n\t/kv/server.go:7\n", leastStack)
+	if got, want := m.String(), "  stack:\n    log.(*Logger).Panicf (log.go:319)\n    kv.check (server.go:7)\n"; got != want {
+		t.Errorf("got\n%s\nwant\n%s", got, want)
+	}
+}

@@ -34,6 +34,12 @@ func (x *Explanation) Outline(width int) string {
 	return outline.Text(told, finding, width)
 }
 
+// Needed is how many faults reruns have shown to be both enough and needed; 0 if that is not known.
+func (x *Explanation) Needed() int {
+	told, _ := x.told()
+	return told.Needed
+}
+
 // told is the outline and its finding, or else what the exported fields say of them.
 func (x *Explanation) told() (*story.Story, *run.Finding) {
 	if x.outline != nil {
