@@ -167,9 +167,7 @@ func checkUnpinned(s reduce.Subject, p faults.Plan, property string, o Options) 
 func (s *sampler) confirm(p faults.Plan, c *Certificate) bool {
 	wider := s.editedStalls(p)
 	s.expected = 1 + (1+len(wider))*cmp.Or(c.Enough, measured) + s.searchRuns(p) + futureRuns(p, c.Enough)
-	if s.result.Guests.Any() && p.Expect != nil {
-		s.expected += guestSeeds
-	}
+	s.expected += s.seedRuns(s.withSeeds(p), c.Enough == 0 && futureRuns(p, c.Enough) == 0 || len(c.Idle) > 0)
 	s.ran()
 	sure := s.vary(p, c)
 	if len(wider) > 0 && !s.violated && !s.stopped() {

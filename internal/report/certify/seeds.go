@@ -135,22 +135,37 @@ func searchedSeeds(s *faults.Seeds) int {
 	return min(times*int(max(each, 1)), mostSeeds)
 }
 
-// checkSeeds runs those that have failed, and then others. Unless they are needed as evidence, those only search. It returns a plan that fails, if any does.
-func (s *sampler) checkSeeds(p faults.Plan, needed bool) (out *Seeds, example *faults.Plan) {
+// otherSeeds is the sample of the seeds that have not run before. Unless they are needed as evidence, they only search.
+func (s *sampler) otherSeeds(p faults.Plan, needed bool) sample {
 	was := p.Expect.Seeds
-	out = &Seeds{Failed: was.Failed, Before: was.Near, Enough: EnoughSeeds(was)}
 	others := sample{plan: func(i int) faults.Plan { return nthSeed(p, freshSeeds+uint64(1+i)) }, runs: searchedSeeds(was), broken: 1, records: huntRecords}
+	others.enough, others.recipe = EnoughSeeds(was), was.Recipe
 	if s.result.Guests.Any() {
 		others.runs = min(others.runs, guestSeeds)
-		if out.Enough > most { // they would take hours
-			out.Enough = 0
+		if others.enough > most { // they would take hours
+			others.enough = 0
 		}
 	}
-	others.enough, others.recipe = out.Enough, was.Recipe
-	if needed && out.Enough > 0 {
-		others.runs, others.records = margin*out.Enough, 0
+	if needed && others.enough > 0 {
+		others.runs, others.records = margin*others.enough, 0
 	}
-	s.expected = s.runs + len(was.Failed) + min(others.runs, cmp.Or(out.Enough, others.runs))
+	return others
+}
+
+// seedRuns is how many runs checkSeeds makes if all pass.
+func (s *sampler) seedRuns(p faults.Plan, needed bool) int {
+	if p.Expect == nil || p.Expect.Seeds == nil {
+		return 0
+	}
+	others := s.otherSeeds(p, needed)
+	return len(p.Expect.Seeds.Failed) + min(others.runs, cmp.Or(others.enough, others.runs))
+}
+
+// checkSeeds runs those that have failed, and then others. It returns a plan that fails, if any does.
+func (s *sampler) checkSeeds(p faults.Plan, needed bool) (out *Seeds, example *faults.Plan) {
+	was, others := p.Expect.Seeds, s.otherSeeds(p, needed)
+	out = &Seeds{Failed: was.Failed, Before: was.Near, Enough: others.enough}
+	s.expected = s.runs + s.seedRuns(p, needed)
 	out.After, example = s.count(sample{plan: func(i int) faults.Plan { return seeded(p, was.Failed[i]) }, runs: len(was.Failed), broken: 1})
 	if example == nil {
 		out.After, example = s.count(others)

@@ -1,6 +1,7 @@
 package certify_test
 
 import (
+	"cmp"
 	"testing"
 	"time"
 
@@ -77,5 +78,19 @@ func TestOnlySeedsOfTheRecipeAreEvidence(t *testing.T) {
 		if err != nil || got.Verdict != want {
 			t.Errorf("a fix, after which those seeds have %s: got %+v, %v; want %s", recipe, got, err, want)
 		}
+	}
+}
+
+func TestTheFirstEstimateIncludesTheSeeds(t *testing.T) {
+	bug := store{draw: "y", odds: 30, jitter: time.Millisecond}
+	plan := recorded(t, bug, faults.Plan{})
+	plan.Expect.Near = faults.Near{Broken: 10, Of: 20, Distinct: true}
+	plan.Expect.Seeds = &faults.Seeds{Failed: []uint64{88}}
+	announced, made := 0, 0
+	_, err := certify.Check(store{jitter: bug.jitter}.subject(), plan, "check", certify.Options{Ran: func(n, of int) {
+		announced, made = cmp.Or(announced, of), n
+	}})
+	if err != nil || made < 1000 || made > announced*5/4 || announced > made*5/4 {
+		t.Errorf("got %d runs after an estimate of %d, and the error %v; want over 1,000, and about as many as estimated", made, announced, err)
 	}
 }
