@@ -5,7 +5,7 @@ import "distsim/internal/guests"
 // summary is a message's text if records are kept, else nil. It is taken when the message is
 // sent, because a sender with a bug may change the message later.
 func (w *World) summary(m Message) *string {
-	if !w.trace.keep {
+	if !w.trace.keep || w.startup.NoTexts {
 		return nil
 	}
 	text := Summary(m)

@@ -244,6 +244,7 @@ func (t *attempt) build() error {
 	w := t.world
 	t.setup = &Setup{World: w, Workload: t.plan.Workload, MinChaos: t.plan.MinChaos}
 	w.Internals().State().Rules, t.facts().Settings = t.settings.Rules, t.settings
+	w.Internals().State().NoTexts = t.opt.Shortcuts.NoTexts && !t.settings.KeepsRecords
 	t.system.Build(t.setup)
 	t.guard.property, t.guard.records = cmp.Or(t.guard.property, t.opt.Property, t.opt.Shortcuts.Until), t.opt.MaxRecords
 	if t.cut != nil && !t.cut.whole {

@@ -1,7 +1,9 @@
 package run
 
 import (
+	"runtime"
 	"runtime/debug"
+	"slices"
 	"strings"
 	"sync"
 
@@ -16,11 +18,17 @@ func init() { entropy.Supply(seededBytes) }
 
 // seededBytes fills b only if a node calls it in a run. All other callers may need secure bytes, even goroutines that a node has started.
 func seededBytes(b []byte) bool {
-	if !anyRunner() {
-		return false
+	var found any
+	n := 0
+	runners.Range(func(_, p any) bool {
+		found, n = p, n+1
+		return n < 2
+	})
+	ok := n == 1 && isRunner() // a goroutine's number costs as much as twenty events
+	if n > 0 && !ok {
+		found, ok = runners.Load(goroutine())
 	}
-	found, ok := runners.Load(goroutine())
-	if !ok {
+	if n > 0 && !ok {
 		found, ok = runners.Load(procStarter())
 	}
 	if !ok {
@@ -30,11 +38,14 @@ func seededBytes(b []byte) bool {
 	return w != nil && w.Internals().Random(b)
 }
 
-func anyRunner() bool {
-	for range runners.Range {
-		return true
-	}
-	return false
+// isRunner reports whether the caller is within pulse.follow, and so is one of the runners. It may say no for a very deep stack.
+func isRunner() bool {
+	const outermost = 6
+	var stack [128]uintptr
+	n := runtime.Callers(0, stack[:])
+	return slices.ContainsFunc(stack[max(n-outermost, 0):n], func(pc uintptr) bool {
+		return runtime.FuncForPC(pc-1).Name() == self.Prefix+"internal/run.(*pulse).follow"
+	})
 }
 
 // procStarter is the goroutine that has started the calling Proc; "" if the caller is no Proc.

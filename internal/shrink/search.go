@@ -85,7 +85,7 @@ type SearchOptions struct {
 	Budget uint64 // records of all runs together; 0: 10 million, or 120 million if they are costly
 	Width  int    // how many plans run at once, if the system can; 0: one. The result is the same
 	Stop   func() bool
-	Hurry  func() bool                           // like Stop, but reduce.Minimize goes on while it has many faults; may be nil
+	Enough func() bool                           // ends the polishing of reduce.Minimize, which asks it once it has a plain plan; may be nil
 	Better func(p faults.Plan, s Seen, runs int) // called whenever there is a smaller failure; may be nil
 
 	// KeepClients leaves a drawn workload drawn, and only lowers its quotas. The result may be larger than

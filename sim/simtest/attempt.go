@@ -9,6 +9,7 @@ import (
 	"distsim/internal/evidence"
 	"distsim/internal/hunt"
 	"distsim/internal/plan/down"
+	"distsim/internal/resources/overrun"
 	"distsim/internal/run"
 )
 
@@ -80,10 +81,12 @@ func (r *runner) judge(t testing.TB, a attempt) (*Outcome, hunt.Standing, error)
 	}
 	onlyCounted := isSeed && hunt.OutOfBudget(o.Result) && !o.Result.Verdict().Broken()
 	if o.Failed() && !onlyCounted {
+		since := overrun.Stopwatch()
 		record := func() { o = r.chooseFailure(o.recorded(tr), tr, a) }
 		if failed, _ := r.failsTest(t, a, func() bool { return apart(record) }); failed {
 			o.troubled, o.asserted = true, true
 		}
+		o.since = since
 	}
 	return o, r.enter(o, a, false), nil
 }

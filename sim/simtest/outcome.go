@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"time"
 
 	"distsim/checker"
 	"distsim/faults"
@@ -43,6 +44,8 @@ type Outcome struct {
 	small    *small           // nil: the run was neither shrunk nor explained
 	account  *account.Account // of a replayed failure
 	outline  *story.Story     // likewise, with tested faults
+
+	since func() time.Duration // the CPU time since the run has failed; nil: it has not
 
 	asserted bool // it has called t.Error or t.Fatal, and each further run would do so again
 	numbered bool // its seed alone names it

@@ -168,8 +168,7 @@ func (r *runner) steps(t testing.TB, o *Outcome, budget time.Duration, isShrunk 
 			Property: o.Findings[0].Property, Search: search, ExplainBudget: later,
 			Explain: true, TextOnly: true, NoRates: true, Rank: true, Certify: true,
 		},
-		Time:          timeFor(o.Result, budget),
-		Patient:       os.Getenv("SIM_SHRINK") == "",
+		Time:          o.timeLimit(budget),
 		RankFirst:     !o.Result.Guests.Any(),
 		Stop:          func() bool { return late() },
 		SearchStopped: whyStopped,
@@ -193,15 +192,15 @@ func (r *runner) steps(t testing.TB, o *Outcome, budget time.Duration, isShrunk 
 	}
 }
 
-// timeFor is the CPU time that the analysis of a failed run may take; 0: any. One run of guests may take longer than a default.
-func timeFor(failed *run.Result, budget time.Duration) time.Duration {
-	switch {
-	case failed.Guests.Any() || hunt.Untimed():
-		return 0
-	case os.Getenv("SIM_SHRINK") == "":
-		return defaultTime
+// timeLimit is that from a failed run to its report. One run of guests may take longer than a default, so they have none.
+func (o *Outcome) timeLimit(budget time.Duration) analysis.TimeLimit {
+	if o.Result.Guests.Any() || o.since == nil || hunt.Untimed() {
+		return analysis.TimeLimit{}
 	}
-	return budget
+	if budget == defaultShrink && os.Getenv("SIM_SHRINK") == "" {
+		budget = defaultTime
+	}
+	return analysis.TimeLimit{All: budget, Used: o.since}
 }
 
 // deadline reports when a step must end: for Ctrl-C, or in time for go test's timeout.

@@ -19,6 +19,8 @@ type RankOptions struct {
 	Budget uint64      // about as much work as simulating this many trace records; 0: 5 million, or 8 million with guests
 	Stop   func() bool // asked between runs; nil: never
 	Shown  []uint64    // from [Explanation.Shown]; nil: there are no Unusual.Hints
+
+	Spent func() uint64 // see rank.Options
 }
 
 // Rank finds the unusual steps of a small run that violates a property, by comparing it with other runs of
@@ -31,7 +33,7 @@ func Rank(s reduce.Subject, failing *run.Result, property string, o RankOptions)
 	var ranked []rank.Step
 	var ok bool
 	s = s.BriefFor(failing)
-	bounds := rank.Options{Property: property, Budget: cmp.Or(o.Budget, defaultBudget), Stop: o.Stop, Shown: o.Shown}
+	bounds := rank.Options{Property: property, Budget: cmp.Or(o.Budget, defaultBudget), Stop: o.Stop, Shown: o.Shown, Spent: o.Spent}
 	if failing.Guests.Sockets() {
 		bounds.Budget = cmp.Or(o.Budget, guestBudget/2)
 		ranked, ok = rank.Guests(s, failing, bounds)

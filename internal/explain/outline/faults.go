@@ -54,6 +54,9 @@ func (b *builder) sample() (shown []uint64, others map[uint64]string) {
 		if faultkind.Is(kind, faultkind.EndsWithRestart) {
 			hidden = max(len(alike)-3, 0)
 		}
+		if i := slices.IndexFunc(alike, b.needs.isLastMarked); i >= 0 {
+			hidden = min(hidden, i)
+		}
 		shown = append(shown, alike[hidden:]...)
 		if hidden > 0 {
 			others[alike[hidden]] = fmt.Sprintf("after %d more of this kind since %s", hidden, phrase.Seconds(b.trace.At(alike[0]).At))

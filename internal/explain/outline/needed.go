@@ -73,6 +73,7 @@ func (b *builder) test(o Options) needs {
 		var shown []uint64
 		all, shown = b.shownCauses(all)
 		if len(all) > mostFaults {
+			(&tester{builder: b, all: all, judge: reduce.NewJudge(b.subject, b.result, b.finding.Property)}).testLast(&n)
 			n.records, n.count, n.tested = shown, len(shown), true
 			return n
 		}
@@ -281,6 +282,11 @@ func (t *tester) twins(needed []cause) (all []*sim.Trace) {
 		all = append(all, r.Trace)
 	}
 	return all
+}
+
+// isLastMarked reports whether a fault is marked as one of the last, which alone were tested.
+func (n needs) isLastMarked(record uint64) bool {
+	return n.earlier > 0 && slices.Contains(n.marked, record)
 }
 
 // sentence says what was tested, and what was not.

@@ -142,7 +142,7 @@ func TestManyFaultsHideNoKindAndAreCountedAlike(t *testing.T) {
 		pauses += fmt.Sprintf("  - {pause: {target: n2}, at: %dms, for: 10ms}\n", 10*n-5)
 	}
 	rows, steps := outlineAndSteps(t, watched(func(_ *sim.World, m *monitor) bool { return m.first == 10 }), schedule)
-	golden.InOrder(t, rows, "  1   0.005s  n1 crashes (for 1ms; the crash erased", "n2's beat{N:9} to n1 is lost (after 8 more of this kind since 0.010s)", "of the 10 faults")
+	golden.InOrder(t, rows, "  1   0.005s  n1 crashes (for 1ms; the crash erased", "! 2   0.060s  n2's beat{N:6} to n1 is lost (after 5 more of this kind since 0.010s)", "! 5", "Not tested: 6 earlier faults")
 	golden.InOrder(t, steps, "10 faults")
 
 	rows, steps = outlineAndSteps(t, watched(func(w *sim.World, m *monitor) bool { return m.last == 1 && w.Now() > sim.Time(95*ms) }), pauses)

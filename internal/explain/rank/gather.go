@@ -53,6 +53,7 @@ type evidence struct {
 	recorder *steps.Recorder
 	scratch  []step
 	work     uint64
+	shares   uint64 // of the kinds of runs that have begun, in percent
 	maxLen   uint64 // records of one run
 
 	failure   shrink.Seen
@@ -105,7 +106,9 @@ func (e *evidence) run(plan faults.Plan, o steps.Options) (out outcome) {
 // spend calls f with 0, 1, … until it returns false or has used a share of the budget.
 func (e *evidence) spend(percent uint64, f func(k uint64) bool) {
 	end := e.work + e.Budget*percent/100
-	for k := uint64(0); e.work < end && !e.Stop() && f(k); k++ {
+	e.shares += percent
+	inTime := func() bool { return e.Spent == nil || e.Spent() < e.shares }
+	for k := uint64(0); e.work < end && inTime() && !e.Stop() && f(k); k++ {
 	}
 }
 

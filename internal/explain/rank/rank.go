@@ -24,6 +24,9 @@ type Options struct {
 	Budget   uint64      // about as much work as simulating this many trace records
 	Stop     func() bool // asked between runs; if it returns true, there is no result
 	Shown    []uint64    // the records of the steps that an outline has; nil: there are no hints
+
+	// Spent is the percentage of the caller's time that has passed. Each kind of run gets its share of that too. It may be nil.
+	Spent func() uint64
 }
 
 // Step is an unusual step.

@@ -13,6 +13,8 @@ import (
 type State struct {
 	Rules semantics.Rules // of the plan; the runner sets them
 
+	NoTexts bool // records do not have the texts of messages; the runner sets it
+
 	Holding bool   // the clients of the workload do not boot, and faults are not scheduled
 	Client  uint32 // the sim.NodeID of the setup client; 0: there is none
 	Probe   uint32 // the sim.NodeID of the probe, or 0; a world's build function sets it

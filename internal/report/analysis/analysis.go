@@ -9,6 +9,7 @@ import (
 
 	"distsim/internal/explain/causes"
 	"distsim/internal/report/cause"
+	"distsim/internal/report/certify"
 	"distsim/internal/report/shrunk"
 	"distsim/internal/report/triage"
 	"distsim/internal/run"
@@ -21,10 +22,7 @@ type Options struct {
 	// These are as for triage. Search.Stop must not be nil, and ends the search and the ranking.
 	triage.Options
 
-	// Time is the CPU time for all steps together; 0: any. It only ends them early, and changes no order.
-	// With Patient, a search goes on beyond its share while it has too many faults for an outline.
-	Time    time.Duration
-	Patient bool
+	Time TimeLimit
 
 	Stop          func() bool   // ends the explanation and the baseline; must not be nil
 	SearchStopped func() string // why Search.Stop would have ended the search, for its note; may be nil
@@ -53,8 +51,6 @@ type Options struct {
 	// Neither may be nil.
 	AroundSearch  func(search Search) (*triage.Failure, error)
 	AroundRanking func(rank Rank) *causes.Unusual
-
-	late func() bool // reports whether the share of Time is over
 }
 
 // Search shrinks the failed run within some bounds.
@@ -85,13 +81,12 @@ func Run(s reduce.Subject, failed *run.Result, o Options) (*Result, error) {
 		s, failed = cause.Leading(s, o.Cause), cause.Lead(failed, o.Cause)
 	}
 	r := &Result{}
-	mostOver := o.after(failed, o.Time-o.Time/10) // the rest is for the page
 	found, err := r.search(s, failed, o)
 	if err != nil {
 		return nil, err
 	}
-	ownOver := o.after(failed, max(o.Time/3, time.Second))
-	o = o.until(func() bool { return mostOver() && ownOver() })
+	mostOver, ownOver := o.Time.until(o.Time.share(lastEnd)), o.Time.after(max(o.Time.share(forExplaining), time.Second))
+	o = o.until(func() bool { return ownOver() && mostOver() })
 	plan := failed.Plan
 	if r.Replaced {
 		plan = found.Plan
@@ -105,9 +100,9 @@ func Run(s reduce.Subject, failed *run.Result, o Options) (*Result, error) {
 		steps.Search.Stop = later.stop(o.Stop)
 		return triage.Analyze(later.subject(s), plan, steps)
 	}
-	certify := o.Certify && r.Replaced && !o.Stop()
-	certifyLast := certify && o.Explain && o.RankFirst
-	steps.Certify = certify && !certifyLast
+	measures := o.Certify && r.Replaced && !o.Stop()
+	certifyLast := measures && o.Explain && o.RankFirst
+	steps.Certify = measures && !certifyLast
 	r.Failure, err = analyze()
 	if r.Failure == nil {
 		return nil, err
@@ -133,7 +128,8 @@ func Run(s reduce.Subject, failed *run.Result, o Options) (*Result, error) {
 	if !certifyLast {
 		return r, nil
 	}
-	if overrun = ""; !o.Stop() {
+	o, overrun = o.until(o.Time.after(o.Time.left(forBaseline))), ""
+	if !o.Stop() {
 		steps.Explain, steps.Certify = false, true
 		certified, err := analyze()
 		if err != nil {
@@ -144,7 +140,7 @@ func Run(s reduce.Subject, failed *run.Result, o Options) (*Result, error) {
 	} else if plan.Expect != nil {
 		r.Plan.Expect.Seeds = plan.Expect.Seeds // simctl fixed can still run the seed that has failed
 	}
-	if o.Stop() {
+	if o.Stop() && !certify.Suffices(r.Plan.Expect) {
 		overrun = reason(o.LaterStopped)
 	}
 	r.Unfinished.Baseline(overrun)
@@ -160,11 +156,12 @@ func (r *Result) search(s reduce.Subject, failed *run.Result, o Options) (shrink
 		s, failed = cause.Only(s, failed, o.Property, o.Cause)
 	}
 	var search step
-	o = o.until(o.after(failed, o.Time/2))
+	late := o.Time.searchOver()
+	o = o.until(late)
 	small, err := o.AroundSearch(func(bounds reduce.Options) (*triage.Failure, error) {
 		search = begin(failed, grace(bounds.Budget))
 		own := bounds.Stop
-		bounds.Hurry, bounds.Stop = o.late, search.stop(func() bool { return own() || !o.Patient && o.late() })
+		bounds.Enough, bounds.Stop = o.Time.after(o.Time.share(forPolishing)), search.stop(func() bool { return own() || late() })
 		return triage.Run(search.subject(s), failed, triage.Options{Property: o.Property, Search: bounds, Minimize: true})
 	})
 	if err != nil {
@@ -175,6 +172,9 @@ func (r *Result) search(s reduce.Subject, failed *run.Result, o Options) (shrink
 	why := search.guard.Reason()
 	if found.Stopped && why == "" {
 		why = reason(o.SearchStopped)
+	}
+	if reduce.IsPlain(found.Plan) && late() { // only its polishing has ended early
+		found.Stopped, found.CutShort = false, false
 	}
 	r.Unfinished.Search(found, why)
 	r.Replaced = !o.OnlyIfSmaller || found.Size() != found.Before || found.Plan.Calm != failed.Plan.Calm && !failed.Guests.Any()
@@ -191,7 +191,7 @@ func (r *Result) rank(s reduce.Subject, o Options) (overrun string) {
 		if o.RankElsewhere == nil { // a guard would not see the runs of another process
 			ranking = begin(r.Small, grace(o.Search.Budget)/3)
 		}
-		o.Search.Stop = ranking.stop(o.Search.Stop)
+		o.Search.Stop, o.RankSpent = ranking.stop(o.Search.Stop), o.Time.spent(o.Time.left(forRanking)*3/4)
 		defer func() { overrun = ranking.guard.Reason() }()
 		return triage.Unusual(ranking.subject(s), r.Small, o.Options)
 	}))

@@ -2,7 +2,6 @@ package analysis
 
 import (
 	"cmp"
-	"fmt"
 	"sync/atomic"
 	"time"
 
@@ -66,33 +65,4 @@ func (s step) subject(whole reduce.Subject) reduce.Subject {
 // stop is a Stop function that also asks the guard.
 func (s step) stop(own func() bool) func() bool {
 	return func() bool { return own() || s.guard != nil && !s.minimizing.Load() && s.guard.Ends() }
-}
-
-// after returns a function that reports whether a share of Time is over, counted from now.
-func (o Options) after(failed *run.Result, share time.Duration) (over func() bool) {
-	if o.Time == 0 {
-		return func() bool { return false }
-	}
-	return overrun.After(share, failed.World == nil)
-}
-
-// until returns options whose steps also end when their time is over.
-func (o Options) until(over func() bool) Options {
-	x := o
-	because := func(own func() string) func() string {
-		return func() string { return cmp.Or(x.whyLate(), reason(own)) }
-	}
-	x.late = over
-	x.Stop = func() bool { return o.Stop() || over() }
-	x.Search.Stop = func() bool { return o.Search.Stop() || over() }
-	x.SearchStopped, x.LaterStopped = because(o.SearchStopped), because(o.LaterStopped)
-	return x
-}
-
-// whyLate is the reason for a note if the time is over, and otherwise "".
-func (o Options) whyLate() string {
-	if !o.late() {
-		return ""
-	}
-	return fmt.Sprintf("it has used its share of %v", o.Time)
 }

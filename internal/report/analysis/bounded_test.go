@@ -61,7 +61,7 @@ func TestASearchOfSchedulesEarnsTheTimeForItsRecords(t *testing.T) {
 	}
 }
 
-func TestTimeEndsASearchOnlyIfItIsNotPatient(t *testing.T) {
+func TestTimeEndsASearch(t *testing.T) {
 	s, _ := scenarios.Find(scenarios.All(), "raft-joint-naive")
 	const testable = 8
 	var failed *scenarios.Run
@@ -73,20 +73,22 @@ func TestTimeEndsASearchOnlyIfItIsNotPatient(t *testing.T) {
 	}
 	never := func() bool { return false }
 	bounds := reduce.Options{Stop: never}
-	for _, patient := range []bool{false, true} {
+	for used, ends := range map[time.Duration]bool{4 * time.Second: false, 5 * time.Second: true} {
 		r, err := Run(s.Subject(), failed.Result, Options{
-			Options: triage.Options{Property: reduce.Broken(failed.Result, nil), Search: bounds},
-			Time:    time.Nanosecond, Patient: patient, Stop: never,
-			AroundSearch: func(search Search) (*triage.Failure, error) { return search(bounds) },
+			Options: triage.Options{Property: reduce.Broken(failed.Result, nil), Search: bounds, Explain: true, TextOnly: true},
+			Time:    TimeLimit{All: 10 * time.Second, Used: func() time.Duration { return used }}, Stop: never,
+			AroundSearch:  func(search Search) (*triage.Failure, error) { return search(bounds) },
+			AroundRanking: func(rank Rank) *causes.Unusual { return rank() },
 		})
 		if err != nil {
 			t.Fatal(err)
 		}
-		if n := r.Search.Size().Faults; patient != (n <= testable) {
-			t.Errorf("patient %t: %d faults are left", patient, n)
+		noted := slices.Contains(r.Unfinished.Notes, "Shrinking was cut short: it has used its share of 10s.")
+		if n := r.Search.Size().Faults; ends != (n > testable) || ends != noted {
+			t.Errorf("after %v: %d faults are left, with the notes %q", used, n, r.Unfinished.Notes)
 		}
-		if !patient && !slices.Contains(r.Unfinished.Notes, "Shrinking was cut short: it has used its share of 1ns.") {
-			t.Errorf("got the notes %q, want one about the time", r.Unfinished.Notes)
+		if strings.HasPrefix(r.Why.Tested, "Not tested") {
+			t.Errorf("after %v: got %q, want tested faults", used, r.Why.Tested)
 		}
 	}
 }

@@ -96,6 +96,9 @@ func Measure(s reduce.Subject, p faults.Plan, property string, o Options) faults
 // in less than 2 if Measure was stopped early.
 func Enough(before faults.Near) int { return passesNeeded(before, most) }
 
+// Suffices reports whether a baseline has enough failures for a check to tell a fix from luck. e may be nil.
+func Suffices(e *faults.Expect) bool { return e != nil && Enough(e.Near)+EnoughSeeds(e.Seeds) > 0 }
+
 // perturbed gives each variation of a plan its own seed. With the plan's seed they would share the rare
 // draws that made it fail, and a change that only renames a draw would make all of them pass.
 func perturbed(p faults.Plan) func(i int) faults.Plan {

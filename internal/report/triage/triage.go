@@ -51,7 +51,8 @@ type Options struct {
 
 	NoRates bool // see causes.Options
 
-	Shown []uint64 // see causes.RankOptions
+	Shown     []uint64      // see causes.RankOptions
+	RankSpent func() uint64 // likewise Spent
 
 	// RankElsewhere ranks the steps of a system in another process; nil: the system is in this one.
 	RankElsewhere func(*run.Result, string, causes.RankOptions) *causes.Unusual
@@ -192,7 +193,7 @@ func Unusual(s reduce.Subject, small *run.Result, o Options) *causes.Unusual {
 	if small.Guests.Console { // its state is in other processes, and its libraries log every message
 		return nil
 	}
-	bounds := causes.RankOptions{Budget: o.ExplainBudget, Stop: o.Search.Stop, Shown: o.Shown}
+	bounds := causes.RankOptions{Budget: o.ExplainBudget, Stop: o.Search.Stop, Shown: o.Shown, Spent: o.RankSpent}
 	if o.RankElsewhere != nil {
 		return o.RankElsewhere(small, o.Property, bounds)
 	}
@@ -225,7 +226,7 @@ func measure(s reduce.Subject, f *Failure, o Options) {
 	plan.Expect.Seeds = certify.MeasureSeeds(examined, plan, o.Property, bounds)
 	all, passing := records()
 	plan.Expect.Tested = witness.Tested(all, passing, o.Property)
-	if near := plan.Expect.Near; near.Of > 0 && certify.Enough(near)+certify.EnoughSeeds(plan.Expect.Seeds) == 0 && !f.Small.Guests.Any() {
+	if plan.Expect.Near.Of > 0 && !certify.Suffices(plan.Expect) && !f.Small.Guests.Any() {
 		plan.Expect.Futures = certify.MeasureFutures(s, plan, o.Property, bounds)
 	}
 }

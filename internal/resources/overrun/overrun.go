@@ -48,11 +48,11 @@ func Resume(a evidence.Allowance) *Guard {
 	return resume(a, busyClock(false, time.Now, cputime.Used), liveHeap)
 }
 
-// After returns a function that reports whether this process has been busy for some time from now.
-func After(limit time.Duration, remote bool) (over func() bool) {
-	now := busyClock(remote, time.Now, cputime.Used)
-	end := now().Add(limit)
-	return func() bool { return now().After(end) }
+// Stopwatch returns a function that says how much CPU time this process has used from now on. Since other tests may run in
+// parallel, it is only so much faster than real time as the garbage collector makes one test.
+func Stopwatch() (used func() time.Duration) {
+	began, before := time.Now(), cputime.Used()
+	return func() time.Duration { return min(cputime.Used()-before, time.Since(began)*5/4) }
 }
 
 // busyClock advances with the CPU time of this process, so that neither a busy machine nor a suspension ends a search.

@@ -14,17 +14,23 @@
 //
 // Minimize first runs a few seeds without faults. If one has the failure, it shrinks that run, and adds no fault to it.
 //
-// It then looks for a plain plan (plain.go). If the run has many faults, it first grows a new plan in healthy runs (grow.go).
-// After Reduce it grows again, and tries short runs with a few faults of the same kinds (restage.go),
-// other seeds with a fault less (roles.go), and random changes of the best plan (randomwalk.go).
-// If more than three faults remain, it starts once more from the earliest failure of other seeds (otherseeds.go).
+// It then looks for a plain plan (plain.go). If the run has many faults, it does not cut that run down, but grows a plan in
+// short new runs (grow.go). Several ways to do so take turns, because each is the fastest for some bugs:
+//
+//   - guess puts a few faults of the failing run at the start of a new seed.
+//   - move puts consecutive faults from its end into a healthy run, with the servers renamed by their roles.
+//   - chain adds one fault at a time, just after a situation like the one that the fault has met (situations.go).
+//   - follow changes the runs that have had the rarest steps of the failing one (trail.go).
+//   - reseed runs the beginning of other seeds, and walk changes a plan with few faults at random (randomwalk.go).
+//
+// repertoire.go has their faults. Reduce removes what it can from each plan that they find. The last stage polishes a
+// small plan with other seeds (roles.go) and with walk.
 //
 // Only if that fails does it edit the schedule itself; see internal/shrink/minimize. It does not do so under the faults of a plain
 // plan, since late messages then replace the partition that explains the failure.
 //
-// Scenes are shrunk as scenes. Removing one of a hundred faults shifts all later events, and the failure is gone. So
-// shrinking first plays a few of the scenes at the start of runs with other seeds, and removes single faults from a short
-// run that fails.
+// Reduce shrinks scenes as scenes: it plays a few of them at the start of runs with other seeds, and removes single faults
+// from a short run that fails.
 //
 // A fault is moved rather than isolated. With guests a search has only about 60 reruns, and removing an early fault makes
 // the decisive one miss its sync or packet. But a run is unchanged up to the first fault that is removed. So shrinking

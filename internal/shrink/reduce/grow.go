@@ -2,91 +2,174 @@ package reduce
 
 import (
 	"cmp"
-	"math/bits"
 	"slices"
 	"time"
 
 	"distsim/faults"
 	"distsim/internal/run"
-	"distsim/internal/shrink"
 	"distsim/sim"
 )
 
 // Removing one of a hundred faults shifts all later events, and the failure is gone. So a grower does not cut the failing
-// run down. It adds one fault at a time to a healthy run, just after a situation like the one that the fault has met before.
+// run down. It looks for the failure in short new runs, in several ways, since each of them is the fastest for some bugs.
 
-// A grower looks for a plain plan with the failure of a long run.
+// A grower looks for a plan with fewer faults than the best one of a simplifier.
 type grower struct {
-	*stager
 	x *simplifier
 
-	all, crashes []template
-	byKind       [][]template
-	rare         [][]template // the crashes that have met unsynced writes, by their mark
-	reveals      bool         // the last crash came shortly before the violation, so it may only have shown earlier damage
-	messages     []string     // the types that servers have received
-	refused      []faults.Kind
+	base             faults.Plan // of all candidates
+	servers, clients []sim.NodeID
+	asked            []faults.Quota // of the clients that may have a quota
+	most             int            // faults of a candidate
+	unit             time.Duration  // about one timeout of the system, which a go test has measured
+	longest          time.Duration  // of the best plan's faults, or what a test of defaults may draw
 
-	healthy []*sprout
-	unit    time.Duration // about one timeout of the system, which a go test has measured
+	repertoire
+	trail         map[step]*goal
+	healthy, pool []*sprout
 }
 
-// A sprout is a plan that does not fail yet, with the points of its run.
-type sprout struct {
-	plan   faults.Plan
-	points []point
-	busy   sim.Time // until when its clients began operations
-	pace   sim.Time // between two records
-}
+// fewFaults is how many a plan may have for random changes of it to be worth their runs.
+const fewFaults = 16
 
-// grow reports whether it has found the failure within a budget.
-func (x *simplifier) grow(s *stager, budget uint64) bool {
-	if x.whole.bounds.Script || x.best.Size().Faults == 0 || len(x.failing.Servers) == 0 {
-		return false
+// newGrower studies the run of the best plan.
+func newGrower(x *simplifier) *grower {
+	best := x.best
+	g := &grower{x: x, base: best.Plan.Clone(), asked: best.Seen.Asked, most: min(best.Size().Faults-1, testable), longest: 3 * time.Second}
+	g.base.Overrides, g.base.Reseed, g.base.Expect, g.base.Calm = nil, nil, nil, true
+	if !IsPlain(best.Plan) {
+		g.base.Workload, g.base.Quotas = x.failing.Plan.Workload, x.failing.Plan.Quotas
+		g.most = min(max(g.most, plainFaults), len(x.failing.Plan.Faults)+len(x.failing.Plan.Overrides))
 	}
-	g := newGrower(x, s)
-	for over := x.until(budget); len(g.all) > 0 && !over(); {
-		if g.chain() {
-			return true
-		}
+	plan, _ := x.whole.timed(best.Plan, best.Seen)
+	for _, e := range plan.Faults {
+		g.longest = max(g.longest, e.For)
 	}
-	return false
-}
-
-func newGrower(x *simplifier, s *stager) *grower {
-	g := &grower{stager: s, x: x, unit: s.longest / 8}
-	plan, ok := x.whole.timed(x.failing.Plan, shrink.Seen{})
-	if !ok {
-		return g
-	}
-	points, violated := pointsOf(x.failing.Trace), found(x.failing, x.whole.property).At
+	g.unit = g.longest / 8
 	if text, measured := plan.Param("timeout"); measured {
 		timeout, _ := time.ParseDuration(text)
 		g.unit = max(timeout, 16*time.Millisecond)
 	}
-	for _, p := range points {
-		if p.event == sim.KindDeliver && !slices.Contains(g.messages, p.name) {
-			g.messages = append(g.messages, p.name)
+	x.whole.result(best.Plan, run.Options{Records: true, MaxRecords: best.Seen.Records}, func(r *run.Result) {
+		g.servers, g.clients = slices.Clone(r.Servers), slices.Clone(r.Clients[:r.WorkloadClients()])
+		points, end := pointsOf(r.Trace), best.Seen.At
+		g.learn(plan, points, end)
+		if n := len(g.all); n > 0 && len(plan.Overrides) == 0 { // the damage may be done long before it is reported
+			end = min(end, g.all[n-1].At+sim.Time(g.all[n-1].For+g.unit))
 		}
-	}
-	for _, e := range plan.Faults {
-		m := templateOf(e, points)
-		if e.At > violated || e.Fault.Kind() == "pause" && len(plan.Overrides) > 0 { // the pauses of a schedule mean nothing elsewhere
-			continue
-		}
-		g.all, g.byKind = append(g.all, m), sorted(g.byKind, m, func(m template) faults.Kind { return m.Fault.Kind() })
-		if e.Fault.Kind() != "crash" {
-			continue
-		}
-		g.crashes, g.reveals = append(g.crashes, m), violated-e.At < sim.Time(2*g.unit)
-		if m.dirty {
-			g.rare = sorted(g.rare, m, func(m template) string { return m.mark })
-		}
-	}
+		g.trail = trailOf(points, end, g.unit)
+	})
 	return g
 }
 
-// chain adds up to three faults to a healthy run, and aims each at the run of those before it.
+// grow reports whether it has found a plan with fewer faults within a budget. Its ways take turns, and each entry gets an equal share.
+func (g *grower) grow(budget uint64) bool {
+	type way struct {
+		try   func() bool
+		spent uint64
+	}
+	x, ways := g.x, []*way{{try: g.guess}}
+	if x.whole.bounds.Script || g.most < 0 {
+		return false
+	}
+	if len(g.servers) > 0 && g.most > 0 {
+		ways = append(ways, &way{try: g.move}, &way{try: g.chain}, &way{try: g.follow}, &way{try: g.follow})
+	}
+	if x.best.Size().Faults > fewFaults {
+		ways = append(ways, &way{try: g.reseed})
+	} else if !IsPlain(x.best.Plan) {
+		ways = append(ways, &way{try: g.walk})
+	}
+	for over := x.until(budget); !over(); {
+		next, before := slices.MinFunc(ways, func(a, b *way) int { return cmp.Compare(a.spent, b.spent) }), x.spent
+		if next.try() {
+			return true
+		}
+		x.spent = max(x.spent, before+leastCost) // a turn may end without a run
+		next.spent += x.spent - before
+	}
+	return false
+}
+
+// offer makes a plan the best one if it fails and is no less simple. It reports whether the plan has fewer faults.
+func (g *grower) offer(p faults.Plan, records uint64) bool {
+	x, before := g.x, g.x.best
+	if !x.try(p, records) {
+		return false
+	}
+	gains := slices.Compare(simplicity(&x.best)[:2], simplicity(&before)[:2]) < 0
+	if simpler(&before, &x.best) || x.whole.any && (!gains || x.best.Size().Faults > testable) {
+		x.best = before
+		return false
+	}
+	return gains
+}
+
+// fresh is a plan with a new seed and no faults.
+func (g *grower) fresh() faults.Plan {
+	g.x.seed++
+	p := g.base.Clone()
+	p.Seed, p.Faults = g.x.seed, []faults.Entry{}
+	return p
+}
+
+// guess tries a few early faults in a very short run, without aiming them.
+func (g *grower) guess() bool {
+	p, earlier := g.fresh(), 2*g.below(2) // halvings of the gaps
+	if g.below(3) == 0 && g.ration(&p, 4) {
+		earlier = 2 * g.below(3)
+	}
+	for at, n := p.Start, min(pick(g, []int{1, 1, 1, 2, 2, 3}), g.most); n > 0; n-- {
+		at += sim.Time(g.below(50)>>earlier) * sim.Time(10*time.Millisecond)
+		if e, ok := g.unaimed(); ok {
+			e.At = at
+			p.Faults = append(p.Faults, e)
+		}
+	}
+	return g.offer(p, 500<<g.below(3)+g.x.wait)
+}
+
+// ration gives the clients unequal quotas of at most so many operations, if they may have any.
+func (g *grower) ration(p *faults.Plan, most int) bool {
+	if p.Workload != nil || len(g.asked) == 0 {
+		return false
+	}
+	p.Quotas = nil
+	for _, q := range g.asked {
+		p.Quotas = append(p.Quotas, faults.Quota{Client: q.Client, Ops: g.below(most + 1)})
+	}
+	return true
+}
+
+// reseed tries the beginning of another seed with its own faults, perhaps in a small world. A common bug shows early in some.
+func (g *grower) reseed() bool {
+	x, ask, was := g.x, g.x.glance, g.fresh()
+	p := faults.Plan{Version: was.Version, Scenario: was.Scenario, Params: was.Params, Date: was.Date, FileSystem: was.FileSystem, Seed: was.Seed}
+	if x.whole.Sizes != nil && g.below(2) == 0 {
+		p.Params = pick(g, append(x.whole.Sizes.Worlds(p.Params), p.Params))
+	}
+	if g.below(3) == 0 {
+		g.ration(&p, 8)
+	}
+	if g.endsEarly() {
+		ask.Records = min(1000<<g.below(4), x.best.Seen.Records)
+	} else {
+		p.MaxChaos = g.unit << (2 + g.below(3))
+	}
+	seen, fails := x.ask(x.brief, p, ask)
+	if !fails {
+		return false
+	}
+	p, fails = x.whole.drawn(p)
+	early := p
+	early.Faults = slices.DeleteFunc(slices.Clone(p.Faults), func(e faults.Entry) bool { return e.At > seen.At })
+	return fails && (g.offer(early, 0) || len(early.Faults) < len(p.Faults) && g.offer(p, 0))
+}
+
+// endsEarly reports whether the failure shows in a run that is cut off, and not only in a later phase.
+func (g *grower) endsEarly() bool { return g.x.glance.Records > 0 && g.x.wait == 0 }
+
+// chain adds up to three faults to a healthy run, each just after a situation like the one that it has met before.
 func (g *grower) chain() (found bool) {
 	s, found := g.start()
 	if s == nil {
@@ -96,16 +179,16 @@ func (g *grower) chain() (found bool) {
 	var last sim.NodeID
 	from, to := s.plan.Start+sim.Time(g.unit/2), s.plan.Start+sim.Time(3*g.unit)
 	reveals := g.reveals && g.below(4) > 0
-	for s != nil && len(list) < plainFaults {
+	for s != nil && !found && len(list) < min(g.most, plainFaults) {
 		if g.below(2) == 0 {
 			last = 0
 		}
 		m := g.draw()
 		p, ok := g.aim(m, s, from, min(to, max(s.busy, from+sim.Time(g.unit))), last)
-		if !ok {
+		if !ok || m.Fault == nil {
 			break
 		}
-		e := faults.Entry{Fault: faults.Rename(m.Fault, g.renaming(m.point, p)), At: (p.at/microsecond + 1) * microsecond, Moment: m.Moment, For: m.For}
+		e := g.after(p, m)
 		list = g.x.whole.bounds.Clamp(append(slices.Clip(list), e), g.x.whole.original)
 		from, to, last = e.At, e.At+sim.Time(list[len(list)-1].For+g.between(g.unit/16, g.unit)), p.node
 		plan := s.plan
@@ -113,137 +196,82 @@ func (g *grower) chain() (found bool) {
 		if reveals {
 			crash, node := g.crashes[len(g.crashes)-1], p.node
 			if e.Fault.Kind() != "crash" {
-				node = pick(g, g.x.failing.Servers)
+				node = pick(g, g.servers)
 			}
 			plan.Faults = append(slices.Clip(list), faults.Entry{Fault: faults.Retarget(crash.Fault, faults.On(node)), At: to + microsecond, For: crash.For})
 		}
-		if s, found = g.run(plan, s.pace, len(list) < plainFaults); found {
-			return true
+		s, found = g.run(plan, s.pace)
+	}
+	return found
+}
+
+// move puts a few consecutive faults from the end of the failing run into a healthy one. It aims only the first.
+func (g *grower) move() (found bool) {
+	s, found := g.start()
+	if s == nil || len(g.all) == 0 {
+		return found
+	}
+	end := max(len(g.all)-g.below(2)*g.below(8), 1)
+	window := g.all[max(end-1-g.below(min(g.most, 4)), 0):end]
+	p, ok := g.aim(window[0], s, s.plan.Start+sim.Time(g.unit/2), s.plan.Start+sim.Time(3*g.unit), 0)
+	if !ok {
+		return false
+	}
+	plan, rename, stretch := s.plan, g.renaming(window[0].point, p), g.below(2) == 0
+	shift := g.after(p, window[0]).At - window[0].At
+	plan.Faults = nil
+	for _, m := range window {
+		plan.Faults = append(plan.Faults, faults.Entry{Fault: faults.Rename(m.Fault, rename), At: max(m.At+shift, p.at), Moment: m.Moment, For: m.For})
+		if stretch {
+			shift += sim.Time(g.between(g.unit/256, g.unit/8))
 		}
 	}
-	return false
+	_, found = g.run(plan, s.pace)
+	return found
 }
 
 // start is a run without faults. Mostly it is one that earlier chains have used.
 func (g *grower) start() (_ *sprout, found bool) {
 	if len(g.healthy) > 0 && g.below(8) > 0 {
-		g.x.spent += leastCost // a chain may end without a run
 		return pick(g, g.healthy), false
 	}
-	g.seed++
-	plan := g.base.Clone()
-	plan.Seed, plan.Faults, plan.Calm = g.seed, []faults.Entry{}, len(g.healthy) == 0 || g.below(4) > 0
-	pace := max(g.x.best.Seen.At/sim.Time(g.x.best.Seen.Records+1), 1)
+	plan, pace := g.fresh(), max(g.x.best.Seen.At/sim.Time(g.x.best.Seen.Records+1), 1)
 	if len(g.healthy) > 0 {
-		pace = g.healthy[0].pace
+		plan.Calm, pace = g.below(4) > 0, g.healthy[0].pace
 	}
-	s, found := g.run(plan, pace, true)
-	if s == nil {
+	s, found := g.run(plan, pace)
+	if s == nil || found {
 		return nil, found
 	}
 	g.healthy = append(g.healthy, s)
 	return s, false
 }
 
-// run runs a plan until soon after its faults. If it does not have the failure, the result can be aimed at, if that is wanted.
-func (g *grower) run(plan faults.Plan, pace sim.Time, wanted bool) (s *sprout, fails bool) {
+// run runs a plan until soon after its faults, and returns what later faults can be aimed at.
+func (g *grower) run(plan faults.Plan, pace sim.Time) (s *sprout, found bool) {
 	x, end := g.x, plan.Start+sim.Time(3*g.unit)
 	for _, e := range plan.Faults {
 		end = max(end, e.At+sim.Time(e.For))
 	}
 	end += sim.Time(2 * g.unit)
-	o := run.Options{Records: wanted, Property: x.brief.property, Bound: 10 * g.unit}
-	if x.glance.Records > 0 && x.wait == 0 {
+	o := run.Options{Records: true, Property: x.brief.property, Bound: 10 * g.unit, Shortcuts: run.Shortcuts{NoTexts: true}}
+	if g.endsEarly() {
 		o.MaxRecords = uint64(end/pace) + leastCost
-	} else { // the failure shows only in a later phase
+	} else {
 		plan.MaxChaos, o.Shortcuts.Until = time.Duration(end-plan.Start), x.brief.property
 	}
 	x.runs++
-	x.spent += leastCost
 	x.brief.result(x.brief.held(plan), o, func(r *run.Result) {
-		x.spent += r.Work()
-		if f := found(r, x.brief.property); f != nil {
-			fails = x.brief.same(r, f, shrink.Ask{})
-		}
-		if r.OutsideModel != nil && len(plan.Faults) == 1 {
+		x.spent += r.Work() + leastCost
+		found = x.brief.has(r)
+		switch {
+		case r.OutsideModel != nil && len(plan.Faults) == 1:
 			g.refused = append(g.refused, plan.Faults[0].Fault.Kind())
-		}
-		if wanted && r.OutsideModel == nil {
-			s = newSprout(plan, r, end)
+		case r.OutsideModel == nil && !found:
+			s = g.enter(plan, r, end)
 		}
 	})
-	return s, fails && x.try(plan, 0)
-}
-
-func newSprout(plan faults.Plan, r *run.Result, end sim.Time) *sprout {
-	s := &sprout{plan: plan, points: pointsOf(r.Trace)}
-	var records sim.Time
-	for _, record := range r.Trace.Records() {
-		if record.At > end {
-			break
-		}
-		if records++; record.Kind == sim.KindInvoke {
-			s.busy = record.At
-		}
-	}
-	s.pace = max(min(r.End, end)/(records+1), 1)
-	return s
-}
-
-// draw chooses the next fault. The last ones of the failing run are the likeliest.
-func (g *grower) draw() template {
-	recent := func(list []template) template {
-		back := 0
-		for g.below(3) > 0 {
-			back++
-		}
-		return list[len(list)-1-back%len(list)]
-	}
-	switch n := g.below(10); {
-	case n < 2 && len(g.crashes) > 0:
-		return recent(g.crashes)
-	case n/2 == 1 && len(g.rare) > 0:
-		return pick(g, pick(g, g.rare))
-	case n < 6 && len(g.all) > 0:
-		m := recent(g.all)
-		if g.below(2) == 0 { // the damage may be old, and of a rare kind
-			m = pick(g, pick(g, g.byKind))
-		}
-		if m.Fault.Kind() != "crash" && m.For > 0 && g.below(2) == 0 {
-			m.For = g.between(g.unit/2, 3*g.unit)
-		}
-		return m
-	}
-	return g.stock()
-}
-
-// stock is a plain fault that the model allows. It stands for what a planner does with many small ones.
-func (g *grower) stock() template {
-	servers, clients := g.x.failing.Servers, g.x.failing.Clients[:g.x.failing.WorkloadClients()]
-	on, way := faults.On(servers[0]), pick(g, []string{faults.In, faults.Out})
-	all := []faults.Fault{
-		faults.Isolate{Target: on, Clients: g.below(2) == 0},
-		faults.Pause{Target: on},
-		faults.Hold{Scope: faults.Scope{Target: on, Way: way, Peers: servers[1:]}},
-		faults.PartitionOneWay{Scope: faults.Scope{Target: on, Way: way}},
-		faults.Duplicate{PPM: 300_000},
-	}
-	if len(clients) > 0 {
-		all = append(all, faults.Straggler{From: []sim.NodeID{pick(g, clients)}, Duplicate: g.below(2) == 0, Count: 1 << g.below(3)})
-	}
-	if len(g.messages) > 0 {
-		lost := faults.Filter{Type: pick(g, g.messages), To: servers[:1]}
-		all = append(all, lost, faults.Filter{Type: lost.Type})
-	}
-	all = slices.DeleteFunc(all, func(f faults.Fault) bool { return slices.Contains(g.refused, f.Kind()) })
-	if len(all) == 0 || !g.x.whole.inside { // without a model, only the failing run says what may happen
-		return pick(g, g.all)
-	}
-	m := template{Entry: faults.Entry{Fault: pick(g, all), For: g.between(g.unit/2, 3*g.unit)}, point: point{node: servers[0]}}
-	if m.Fault.Kind() == "isolate" && g.below(2) == 0 { // some bugs of a new leader last for one round trip, unless it is cut off
-		m.elected, m.For = true, g.between(2*g.unit, 8*g.unit)
-	}
-	return m
+	return s, found && g.offer(plan, 0)
 }
 
 // aim chooses a point of a run, of some node unless that is 0. If none has the template's situation, a similar one will do.
@@ -273,42 +301,4 @@ func (g *grower) aim(m template, s *sprout, from, to sim.Time, node sim.NodeID) 
 		}
 	}
 	return point{}, false
-}
-
-// renaming permutes the servers so that the node and the leader of one point become those of another.
-func (g *grower) renaming(from, to point) func(sim.NodeID) sim.NodeID {
-	names, free := map[sim.NodeID]sim.NodeID{}, slices.Clone(g.x.failing.Servers)
-	rename := func(old, name sim.NodeID) {
-		if i := slices.Index(free, name); i >= 0 && old != 0 && names[old] == 0 {
-			names[old], free = name, slices.Delete(free, i, i+1)
-		}
-	}
-	rename(from.node, to.node)
-	rename(from.leader, to.leader)
-	for _, old := range g.x.failing.Servers {
-		if len(free) > 0 {
-			rename(old, pick(g, free))
-		}
-	}
-	return func(id sim.NodeID) sim.NodeID { return cmp.Or(names[id], id) }
-}
-
-// between draws a round time, and each doubling of the least is about as likely as any other.
-func (g *grower) between(least, most time.Duration) time.Duration {
-	const steps = 16
-	d := least << g.below(bits.Len64(uint64(most/least))-1)
-	d = min(d+d*time.Duration(g.below(steps*3/2))/steps, most)
-	return max(d.Truncate(time.Millisecond), time.Millisecond)
-}
-
-func pick[T any](g *grower, list []T) T { return list[g.below(len(list))] }
-
-// sorted adds a value to the class of those with its key, or begins a class.
-func sorted[T any, K comparable](classes [][]T, x T, key func(T) K) [][]T {
-	i := slices.IndexFunc(classes, func(class []T) bool { return key(class[0]) == key(x) })
-	if i < 0 {
-		return append(classes, []T{x})
-	}
-	classes[i] = append(classes[i], x)
-	return classes
 }

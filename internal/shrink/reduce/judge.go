@@ -153,6 +153,12 @@ func (j *judge) same(r *run.Result, f *run.Finding, ask shrink.Ask) bool {
 		(!j.promised || run.Promised(r.Declared, j.property) == run.Holds)
 }
 
+// has reports whether a run has the failure.
+func (j *judge) has(r *run.Result) bool {
+	f := found(r, j.property)
+	return f != nil && j.same(r, f, shrink.Ask{})
+}
+
 // soonest counts the records of a stall until it was plain to see, not to the end of the declared bound.
 func (j *judge) soonest(plan faults.Plan, seen *shrink.Seen) {
 	took := seen.Took

@@ -31,9 +31,6 @@ func Minimize(s Subject, failing *run.Result, property string, count FaultCount,
 	}
 	o.Budget = cmp.Or(o.Budget, shrink.DefaultBudget(false))
 	m := &minimizer{judge: newJudge(s, failing, property), count: count, o: o, given: failing.Plan.Quotas}
-	m.o.Stop = func() bool {
-		return o.Stop != nil && o.Stop() || m.hurried || m.fewFaults != nil && m.hurries(&m.fewFaults.Found)
-	}
 	first := m.consider(failing.Plan, nil)
 	if first == nil {
 		return shrink.Found{Plan: failing.Plan}, shrink.ErrHolds
@@ -45,11 +42,11 @@ func Minimize(s Subject, failing *run.Result, property string, count FaultCount,
 		m.rule = m.quotaRule(first.run)
 		m.simplify(first)
 	}
-	if !m.converged {
-		first = m.startAgain(first)
+	if m.alike != anomaly {
+		first = m.best
 	}
 	m.refined = first.Steps
-	if !m.converged {
+	if !m.converged && !m.stopped() {
 		m.search(first)
 	}
 	if few := m.fewFaults; few != nil && few != m.best && !o.FewestSteps && (few.Size().Faults == 0 || m.shownFaults(few) < m.shownFaults(m.best)) {
@@ -60,7 +57,7 @@ func Minimize(s Subject, failing *run.Result, property string, count FaultCount,
 	if m.fewFaults != nil && m.fewFaults != m.best {
 		f.Unpinned = &m.fewFaults.Found
 	}
-	f.Stopped, f.Another = m.hurried || o.Stop != nil && o.Stop(), m.alike != anomaly
+	f.Stopped, f.Another = m.stopped(), m.alike != anomaly
 	f.CutShort = f.Stopped || m.starved || !m.converged && (f.Steps > 2*short || f.Steps == stepsBefore)
 	return f, nil
 }
@@ -97,7 +94,6 @@ type minimizer struct {
 	converged bool // some search has ended before its budget
 	starved   bool // the budget was too small for the search of a plain plan
 	patient   bool // candidates get the whole extra time for late work; otherwise only the result does
-	hurried   bool // Options.Hurry has ended the search
 	runs      int
 	best      *failure
 	fewFaults *failure // the simplest that pins no schedule; may be nil
@@ -113,14 +109,7 @@ type failure struct {
 	run *run.Result
 }
 
-func (m *minimizer) stopped() bool { return m.o.Stop() }
-
-// hurries reports whether the search should end with a failure: time is short, and an outline can test all its faults.
-func (m *minimizer) hurries(f *shrink.Found) bool {
-	readable := f.Plan.Faults != nil && f.Size().Faults <= testable
-	m.hurried = m.hurried || readable && m.o.Hurry != nil && m.o.Hurry()
-	return m.hurried
-}
+func (m *minimizer) stopped() bool { return m.o.Stop != nil && m.o.Stop() }
 
 func (m *minimizer) longerThan(steps int) bool { return m.best.Steps > steps && !m.stopped() }
 
@@ -144,60 +133,33 @@ func (m *minimizer) simplify(first *failure) {
 	if earlier := m.unpinned(first); earlier != nil {
 		from = earlier
 	}
-	small, err := newSimplifier(m, from).simplify()
+	x := newSimplifier(m, from)
+	small, err := x.simplify()
 	if err != nil {
 		return
 	}
 	m.runs += small.Runs
 	m.starved = small.CutShort
-	rule := m.rule
+	rule, anomaly := m.rule, m.alike
+	m.alike = x.whole.alike
 	m.fewFaults = m.consider(small.Plan, nil)
+	if m.fewFaults == nil {
+		m.alike = anomaly
+	}
 	if m.fewFaults == nil && (m.rule != rule || !m.patient) {
 		m.patient = m.patient || m.rule == rule // in that plan the work was only late
 		m.simplify(first)
 		return
 	}
 	scripted := first.run.OutsideModel != nil || first.run.Bounds.Script && len(first.Plan.Faults) > 0
-	m.converged = scripted || m.fewFaults != nil && m.hurried || m.fewFaults != nil && IsPlain(m.fewFaults.Plan) && !m.o.FewestSteps
-	if m.converged && m.fewFaults != nil {
+	m.converged = scripted || m.fewFaults != nil && IsPlain(m.fewFaults.Plan) && !m.o.FewestSteps
+	if m.fewFaults != nil && (m.converged || m.alike != anomaly) {
 		m.keep(m.fewFaults)
 	}
 }
 
 // testable is how many faults an outline can test.
 const testable = 8
-
-// startAgain looks for a plain plan once more, from the earliest failure of other seeds and small worlds. With Options.AnyAnomaly,
-// any anomaly of the property will do, since a long history may show a common bug by a rare one.
-// It returns the failure to go on from.
-func (m *minimizer) startAgain(first *failure) *failure {
-	best, few, e := m.best, m.fewFaults, found(first.run, m.property).Evidence
-	if few == nil || few.Size().Faults <= plainFaults {
-		return first
-	}
-	m.any = m.o.AnyAnomaly && cmp.Or(e.OwnAnomaly, e.Anomaly) != ""
-	defer func() { m.any = false }()
-	var other *failure
-	if plans, _ := others(m.Subject, first.run, m.property, m.any, m.o.Budget/2, m.o.Stop); len(plans) > 0 {
-		other = m.consider(plans[0], nil)
-	} else if m.any {
-		other = first
-	}
-	if other == nil {
-		return first
-	}
-	m.simplify(other)
-	if m.fewFaults == nil || m.fewFaults.Size().Faults >= few.Size().Faults || m.any && m.fewFaults.Size().Faults > testable {
-		m.best, m.fewFaults = best, few
-		return first
-	}
-	m.keep(m.fewFaults)
-	if kind := signature(found(m.best.run, m.property)); kind != m.alike {
-		m.alike = kind
-		return m.best
-	}
-	return first
-}
 
 // shownFaults counts the faults that the report of a failure lists.
 func (m *minimizer) shownFaults(f *failure) int {
@@ -216,7 +178,7 @@ func (m *minimizer) unpinned(f *failure) *run.Result {
 	plan := e.Unpinned.Clone()
 	plan.Scenario = f.Plan.Scenario
 	r, err := m.Run(plan, run.Options{Records: true})
-	if err != nil || found(r, m.property) == nil || !m.same(r, found(r, m.property), shrink.Ask{}) {
+	if err != nil || !m.has(r) {
 		return nil
 	}
 	return r
@@ -238,11 +200,6 @@ func (m *minimizer) search(first *failure) {
 	m.refine(share / 2)
 	if m.longerThan(2*short) || !m.converged && m.longerThan(first.Steps/2) {
 		m.schedule(m.reduced(first), share)
-	}
-	if m.longerThan(short) {
-		if plans, _ := others(m.Subject, first.run, m.property, false, share/4, m.o.Stop); len(plans) > 0 {
-			m.schedule(m.consider(plans[0], nil), share/2)
-		}
 	}
 	m.refine(share / 3)
 	m.fewerFaults(share / 2)
@@ -306,7 +263,7 @@ func (m *minimizer) reduced(from *failure) *failure {
 
 // schedule minimizes the schedule of a failure, and returns the result as consider does.
 func (m *minimizer) schedule(from *failure, budget uint64) *failure {
-	if from == nil {
+	if from == nil || m.stopped() {
 		return nil
 	}
 	ask := &run.Minimize{

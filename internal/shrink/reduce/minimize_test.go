@@ -157,3 +157,34 @@ func TestMinimizeAddsNoFaultToAFailureThatNeedsNone(t *testing.T) {
 		t.Errorf("got the faults %v, want none", small.Plan.Faults)
 	}
 }
+
+// twoAnomalies has one anomaly if n1 restarts, and otherwise another if n2 does. Its client records no operation.
+func twoAnomalies() *run.System {
+	system := restarts()
+	system.Build = func(s *run.Setup) {
+		var starts [3]int
+		for i := range starts {
+			s.World.AddServer(func() sim.Node { starts[i]++; return idle{} })
+		}
+		s.World.AddClient(sim.Go(func(p *sim.Proc) {
+			for range 200 {
+				p.NextOp()
+				p.Sleep(time.Millisecond)
+			}
+		}))
+		s.Judge = func() ([]checker.Result, error) {
+			r := checker.Result{Property: "kept", Verdict: checker.Violated}
+			switch {
+			case starts[0] > 1:
+				r.Evidence.Anomaly = "lost write"
+			case starts[1] > 1:
+				r.Evidence.Anomaly = "stale read"
+			default:
+				r.Verdict = checker.Holds
+			}
+			r.Detail = r.Evidence.Anomaly + ": after a restart"
+			return []checker.Result{r}, nil
+		}
+	}
+	return system
+}

@@ -1,7 +1,9 @@
 package reduce
 
 import (
+	"cmp"
 	"slices"
+	"sort"
 	"time"
 
 	"distsim/checker"
@@ -20,20 +22,19 @@ func IsPlain(p faults.Plan) bool {
 	return p.Calm && p.Faults != nil && len(p.Overrides) == 0 && p.Reseed == nil && len(p.Faults) <= plainFaults
 }
 
-// simpler orders failures: a plain one first, then by their faults, their operations and their records.
-func simpler(a, b *shrink.Found) bool {
-	key := func(f *shrink.Found) []uint64 {
-		size, class := f.Size(), uint64(1)
-		if IsPlain(f.Plan) {
-			class = 0
-		}
-		if !f.Plan.Calm { // it has faults that the plan does not list
-			size.Faults += 2
-		}
-		return []uint64{class, uint64(size.Faults), uint64(size.Operations), size.Records}
+// simplicity orders failures: a plain one first, then by their faults, their operations and their records.
+func simplicity(f *shrink.Found) []uint64 {
+	size, class := f.Size(), uint64(1)
+	if IsPlain(f.Plan) {
+		class = 0
 	}
-	return slices.Compare(key(a), key(b)) < 0
+	if !f.Plan.Calm { // it has faults that the plan does not list
+		size.Faults += 2
+	}
+	return []uint64{class, uint64(size.Faults), uint64(size.Operations), size.Records}
 }
+
+func simpler(a, b *shrink.Found) bool { return slices.Compare(simplicity(a), simplicity(b)) < 0 }
 
 // A simplifier looks for a plain plan with the failure of a run. Its result never has more faults than that run.
 type simplifier struct {
@@ -48,7 +49,12 @@ type simplifier struct {
 	spent  uint64
 	runs   int
 	cut    bool // the latest search of reduce has ended for lack of budget
+
+	seed, draws uint64 // that growers have used
 }
+
+// leastCost is what a run counts for at least, in records: its world must be built, even if its plan does not fit.
+const leastCost = 200
 
 // usualUnit is that of a simplifier, unless its budget is small or its runs are long.
 const usualUnit = 600_000
@@ -62,7 +68,7 @@ func plainBudget(budget, work uint64) uint64 {
 func newSimplifier(m *minimizer, failing *run.Result) *simplifier {
 	judgeOf := func(s Subject) *judge {
 		j := newJudge(withoutProofs(s, failing, m.property), failing, m.property)
-		j.shrinks, j.quotas, j.faultless, j.any = len(failing.Plan.Quotas) == 0, m.rule, m.faultless, m.any
+		j.shrinks, j.quotas, j.faultless = len(failing.Plan.Quotas) == 0, m.rule, m.faultless
 		return j
 	}
 	x := &simplifier{brief: judgeOf(m.BriefFor(failing)), whole: judgeOf(m.Subject), failing: failing, o: m.o}
@@ -70,7 +76,7 @@ func newSimplifier(m *minimizer, failing *run.Result) *simplifier {
 		x.whole = x.brief
 	}
 	x.unit, x.o.Better = plainBudget(m.o.Budget, failing.Work()), nil
-	x.o.Stop = func() bool { return m.stopped() || m.hurries(&x.best) }
+	x.o.Stop = func() bool { return m.stopped() || IsPlain(x.best.Plan) && m.o.Enough != nil && m.o.Enough() }
 	return x
 }
 
@@ -99,7 +105,7 @@ func (x *simplifier) simplify() (shrink.Found, error) {
 		return shrink.Found{Plan: failing.Plan}, shrink.ErrHolds
 	}
 	x.best = first
-	x.glance, _ = x.brief.cheapestAsk(first.Plan, first.Seen)
+	x.glance = x.cheapestAsk()
 	x.search()
 	if held := x.best; x.whole.chaos > 0 {
 		x.hold(0)
@@ -118,41 +124,103 @@ func (x *simplifier) simplify() (shrink.Found, error) {
 	return f, nil
 }
 
-// search removes what it can, and then looks for the failure in other runs. For a run with many faults it first grows
-// a new plan, since removing those one by one costs most and gains least.
+// cheapestAsk is the least of a run that shows the failure.
+func (x *simplifier) cheapestAsk() shrink.Ask {
+	records := x.best.Seen.Records
+	for _, ask := range []shrink.Ask{{Quick: true, Records: records + records/8 + 50}, {Quick: true}} {
+		if _, fails := x.ask(x.brief, x.best.Plan, ask); fails {
+			return ask
+		}
+	}
+	return shrink.Ask{}
+}
+
+// search grows plans with fewer faults, and removes from each what can go. It then polishes the best one. Removing comes
+// first only for a run with few faults, since with many it costs most and gains least.
 func (x *simplifier) search() {
-	const fewFaults, manyFaults, tooMany = 16, 20, 320
+	const manyFaults, tooMany = 20, 320
 	x.shorten()
 	x.allowForWait()
-	s, count := newStager(x.best, x.pool(), x.failing.Servers, x.failing.Clients), x.best.Size().Faults
-	s.base.Quotas = x.failing.Plan.Quotas
-	switch {
-	case count > manyFaults && x.grow(s, x.unit):
-		x.reduce(x.unit / 3)
-	case count <= manyFaults:
-		x.fewerFaults(x.unit / 4)
+	reduced := x.best.Size().Faults <= manyFaults
+	if reduced {
 		x.reduce(x.unit)
-	case count <= tooMany:
-		x.reduce(x.unit)
+	} else if len(x.best.Plan.Overrides) == 0 {
+		x.dropLateFaults()
 	}
-	if !IsPlain(x.best.Plan) && (x.grow(s, 2*x.unit) || x.restage(s, plainFaults, 3*x.unit/2)) {
-		x.reduce(x.unit / 3)
+	g := newGrower(x)
+	for over := x.until(x.growth()); !IsPlain(x.best.Plan) && !x.whole.bounds.Script && !over(); {
+		gained := g.grow(x.unit)
+		if !gained && (reduced || x.best.Size().Faults > tooMany) {
+			x.allowAnomalies(x.best.Size().Faults > plainFaults)
+			continue
+		}
+		x.keepAnomaly()
+		x.reduce(min(x.unit, usualUnit) / 3)
+		reduced = true
+		if x.best.Size().Faults <= fewFaults { // such a run tells more about the failure than the first
+			g = newGrower(x)
+		}
 	}
+	x.allowAnomalies(false)
 	if len(x.best.Plan.Faults) <= plainFaults+1 && x.recast(x.unit/2) {
 		x.reduce(x.unit / 6)
 	}
-	if len(x.best.Plan.Overrides) > 0 {
+	if len(x.best.Plan.Overrides) > 0 || len(x.best.Plan.Faults) > fewFaults || x.stopped() {
 		return
 	}
 	// Some faults may only delay the clients until another one begins.
-	if p := x.best.Plan; IsPlain(p) && len(p.Faults) > 1 && x.restage(newStager(x.best, p.Faults, nil, nil), len(p.Faults)-1, x.unit/3) {
+	if g = newGrower(x); IsPlain(x.best.Plan) && g.most > 0 && g.grow(x.unit/3) {
 		x.reduce(x.unit / 6)
 	}
-	if len(x.best.Plan.Faults) <= fewFaults && x.vary(s, x.unit) {
+	if g.vary(x.unit) {
 		x.reduce(x.unit / 6)
 	} else if IsPlain(x.best.Plan) { // a change that gains nothing may leave a fault needless
 		x.fewerFaults(x.unit / 6)
 	}
+}
+
+// dropLateFaults bisects for the last fault that is needed. A run is unchanged up to the first fault that is removed.
+func (x *simplifier) dropLateFaults() {
+	p, all := x.best.Plan, x.best.Plan.Faults
+	needed := sort.Search(len(all), func(n int) bool {
+		if x.stopped() {
+			return false
+		}
+		p.Faults = all[:n]
+		_, fails := x.ask(x.brief, p, x.glance)
+		return fails
+	})
+	p.Faults = all[:needed]
+	x.try(p, 0)
+}
+
+// growth is the budget of growing. A failure that a planner has found by ordering single messages seldom has a plain plan.
+func (x *simplifier) growth() uint64 {
+	if len(x.failing.Plan.Overrides) > 0 {
+		return max(2*x.unit, x.o.Budget/4)
+	}
+	return max(5*x.unit, x.o.Budget/2)
+}
+
+// allowAnomalies lets any anomaly of the property count, if Options.AnyAnomaly does. A long history may show a common bug
+// by a rare anomaly.
+func (x *simplifier) allowAnomalies(on bool) {
+	e := found(x.failing, x.whole.property).Evidence
+	on = on && x.o.AnyAnomaly && cmp.Or(e.OwnAnomaly, e.Anomaly) != ""
+	x.brief.any, x.whole.any = on, on
+}
+
+// keepAnomaly makes that of the best plan the one to preserve.
+func (x *simplifier) keepAnomaly() {
+	if !x.whole.any {
+		return
+	}
+	x.allowAnomalies(false)
+	x.whole.result(x.best.Plan, run.Options{}, func(r *run.Result) {
+		if f := found(r, x.whole.property); f != nil {
+			x.brief.alike, x.whole.alike = signature(f), signature(f)
+		}
+	})
 }
 
 // allowForWait prepares for a failure that shows only after the fault phase, as a stall does. Candidates get the records
@@ -244,8 +312,9 @@ func (x *simplifier) try(p faults.Plan, records uint64) bool {
 	return true
 }
 
-// reduce runs the search of [Reduce], and then removes the faults that only made its result shorter.
+// reduce removes faults, runs the search of [Reduce], and then removes the faults that only made its result shorter.
 func (x *simplifier) reduce(budget uint64) {
+	x.fewerFaults(budget / 4)
 	if x.stopped() {
 		return
 	}

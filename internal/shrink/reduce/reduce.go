@@ -63,7 +63,7 @@ func (s Subject) BriefFor(failing *run.Result) Subject {
 		if _, repeats := o.Observer.(*values.Reader); !repeats { // that run must have the failing one's hash
 			own := o.Shortcuts
 			o.Brief, o.Shortcuts = o.Brief || !failing.WentOn, shortcuts
-			o.Shortcuts.NoProof, o.Shortcuts.Until = own.NoProof, own.Until
+			o.Shortcuts.NoProof, o.Shortcuts.NoTexts, o.Shortcuts.Until = own.NoProof, own.NoTexts, own.Until
 		}
 		return whole(plan, o)
 	}
