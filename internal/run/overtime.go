@@ -196,7 +196,7 @@ func mayActLater(m *guests.Machine) bool { return sim.NodeID(m.ID).IsServer() &&
 func (t *attempt) lookPastDeadline() {
 	o := &t.overtime
 	x := o.missed
-	searching := t.opt.Property != "" || t.opt.Brief || t.opt.Chooser != nil
+	searching := t.opt.Property != "" || t.opt.Brief || t.opt.Chooser != nil || t.opt.Shortcuts.NoNote
 	if x == nil || searching || t.guard.limited || !t.unexpected(x.property) || len(t.programs) > 0 && t.failsAnyway() {
 		return
 	}

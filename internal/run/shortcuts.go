@@ -13,6 +13,7 @@ type Shortcuts struct {
 	FirstViolation bool          // the audit does not go on past a violation
 	Until          string        // the run ends once this property is certain to be violated, or for progress, decided
 	NoProof        bool          // a run that stalls ends there, without the search for a lasso
+	NoNote         bool          // a run that misses a deadline does not go on to say whether the work was late or lost
 	NoTexts        bool          // the records do not have the texts of messages, which take a fifth of the time
 	Hang           time.Duration // if positive, it bounds the CPU time of a step of any guest
 

@@ -141,6 +141,7 @@ func (r *runner) report(t testing.TB, o *Outcome, a attempt) {
 	interrupts.hold()
 	defer interrupts.release(func() { sayLast(t, text) })
 	r.ballast.allocate() // a failure is followed by many runs
+	r.looks.Add(o.Result)
 	r.confirm(t, o, a)
 	if !o.asserted {
 		o.again = r.repeater(t)

@@ -277,7 +277,7 @@ func (r *runner) builder(t testing.TB) func(w *sim.World) {
 func (r *runner) candidate(t testing.TB, plan faults.Plan, opt run.Options) (*run.Result, error) {
 	known := opt.Witnesses
 	opt.Witnesses = nil
-	result, err := r.cfg.result(plan, r.builder(t), opt)
+	result, err := r.looks.Run(plan, opt, func(opt run.Options) (*run.Result, error) { return r.cfg.result(plan, r.builder(t), opt) })
 	if known == nil || result == nil {
 		return result, err
 	}

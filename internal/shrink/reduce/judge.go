@@ -28,6 +28,7 @@ type judge struct {
 	any       bool      // failure of the property will do
 	inside    bool      // the fault model
 	promised  bool      // the property must hold, so it must in a candidate too
+	handlers  bool      // the system has no guests
 	hasCore   bool      // runs have a liveness phase, which a quick one leaves out
 	sizes     map[string][2]int
 	bareRuns  sync.Map // see failsWithoutFaults
@@ -44,7 +45,7 @@ type judge struct {
 func newJudge(s Subject, failing *run.Result, property string) *judge {
 	j := &judge{Subject: s, property: property, inside: failing.OutsideModel == nil, sizes: map[string][2]int{}}
 	j.here, j.promised = failing.World != nil, run.Promised(failing.Declared, property) == run.Holds
-	j.bounds, j.original = failing.Bounds, failing.Plan.Faults
+	j.bounds, j.original, j.handlers = failing.Bounds, failing.Plan.Faults, !failing.Guests.Any()
 	j.hasCore = slices.ContainsFunc(failing.Properties, func(p run.Property) bool { return p.Name == faults.ProgressProperty })
 	if f := found(failing, property); f != nil {
 		j.alike = signature(f)
@@ -180,6 +181,7 @@ func (j *judge) bound() time.Duration {
 
 // result runs a plan and has somebody look at the run, unless the plan does not fit.
 func (j *judge) result(plan faults.Plan, o run.Options, look func(r *run.Result)) {
+	o.Shortcuts.NoNote = j.handlers
 	if j.here {
 		o.World = j.take()
 	}
