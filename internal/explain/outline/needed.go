@@ -73,7 +73,9 @@ func (b *builder) test(o Options) needs {
 		var shown []uint64
 		all, shown = b.shownCauses(all)
 		if len(all) > mostFaults {
-			(&tester{builder: b, all: all, judge: reduce.NewJudge(b.subject, b.result, b.finding.Property)}).testLast(&n)
+			if !b.result.Guests.Any() {
+				(&tester{builder: b, all: all, judge: reduce.NewJudge(b.subject, b.result, b.finding.Property)}).testLast(&n)
+			}
 			n.records, n.count, n.tested = shown, len(shown), true
 			return n
 		}

@@ -59,7 +59,7 @@ func Of(s reduce.Subject, r *run.Result, property string, o Options) *story.Stor
 	out.Steps = b.steps()
 	out.Waits = b.withoutOtherItems(out.Waits)
 	out.MoreFaults = b.hiddenFaults(out.Steps)
-	if b.needs.tested && b.needs.each && !b.needs.pinned {
+	if b.needs.tested && b.needs.each && !b.needs.chance && !b.needs.pinned {
 		out.Needed = b.needs.count
 	}
 	b.nameLives(&out)

@@ -117,6 +117,7 @@ func Run(s reduce.Subject, failed *run.Result, o Options) (*Result, error) {
 		return r, err
 	}
 	cutShort := o.Stop()
+	o = o.until(mostOver)
 	if !o.BuiltIn {
 		o.Shown = r.Why.Shown(r.Small.Trace)
 	}

@@ -75,10 +75,13 @@ func (g *grower) grow(budget uint64) bool {
 	if len(g.servers) > 0 && g.most > 0 {
 		ways = append(ways, &way{try: g.move}, &way{try: g.chain}, &way{try: g.follow}, &way{try: g.follow})
 	}
+	if g.elects && g.most > 0 && x.whole.inside {
+		ways = append(ways, &way{try: g.depose})
+	}
 	if x.best.Size().Faults > fewFaults {
 		ways = append(ways, &way{try: g.reseed})
 	} else if !IsPlain(x.best.Plan) {
-		ways = append(ways, &way{try: g.walk})
+		ways = append(ways, &way{try: g.walk}, &way{try: g.guess})
 	}
 	for over := x.until(budget); !over(); {
 		next, before := slices.MinFunc(ways, func(a, b *way) int { return cmp.Compare(a.spent, b.spent) }), x.spent
@@ -94,13 +97,19 @@ func (g *grower) grow(budget uint64) bool {
 // offer makes a plan the best one if it fails and is no less simple. It reports whether the plan has fewer faults.
 func (g *grower) offer(p faults.Plan, records uint64) bool {
 	x, before := g.x, g.x.best
+	if len(p.Faults) > max(g.most, len(before.Plan.Faults)) {
+		return false
+	}
+	if n := len(p.Faults) + len(p.Overrides); x.whole.any && (n > testable || n >= before.Size().Faults) { // not worth another anomaly
+		x.allowAnomalies(false)
+		defer x.allowAnomalies(true)
+	}
 	if !x.try(p, records) {
 		return false
 	}
 	gains := slices.Compare(simplicity(&x.best)[:2], simplicity(&before)[:2]) < 0
-	if simpler(&before, &x.best) || x.whole.any && (!gains || x.best.Size().Faults > testable) {
+	if simpler(&before, &x.best) || x.whole.any && !gains {
 		x.best = before
-		return false
 	}
 	return gains
 }
@@ -230,6 +239,27 @@ func (g *grower) move() (found bool) {
 	return found
 }
 
+// depose isolates successive leaders: the first after it has served for a while, and the others at their elections. Some
+// bugs of a new leader last for only one round trip, unless it is cut off.
+func (g *grower) depose() (found bool) {
+	s, found := g.start()
+	for since := sim.Time(0); s != nil && !found && len(s.plan.Faults) < min(g.most, plainFaults); {
+		i := slices.IndexFunc(s.points, func(p point) bool { return p.elected && p.at > since })
+		if i < 0 || g.isRefused(faults.Isolate{}) {
+			break
+		}
+		p, plan, first := s.points[i], s.plan, since == 0
+		if first {
+			p.at = max(p.at, plan.Start) + sim.Time(g.between(g.unit/32, g.unit))
+		}
+		cut := faults.Isolate{Target: faults.On(p.node), Clients: first && g.below(4) > 0}
+		e := faults.Entry{Fault: cut, At: (p.at/microsecond + 1) * microsecond, For: g.between(g.unit, 3*g.unit)}
+		plan.Faults, since = g.x.whole.bounds.Clamp(append(slices.Clip(plan.Faults), e), g.x.whole.original), e.At
+		s, found = g.run(plan, s.pace)
+	}
+	return found
+}
+
 // start is a run without faults. Mostly it is one that earlier chains have used.
 func (g *grower) start() (_ *sprout, found bool) {
 	if len(g.healthy) > 0 && g.below(8) > 0 {
@@ -264,10 +294,10 @@ func (g *grower) run(plan faults.Plan, pace sim.Time) (s *sprout, found bool) {
 	x.brief.result(x.brief.held(plan), o, func(r *run.Result) {
 		x.spent += r.Work() + leastCost
 		found = x.brief.has(r)
-		switch {
-		case r.OutsideModel != nil && len(plan.Faults) == 1:
-			g.refused = append(g.refused, plan.Faults[0].Fault.Kind())
-		case r.OutsideModel == nil && !found:
+		if len(plan.Faults) == 1 {
+			g.noteModel(plan.Faults[0].Fault, r.OutsideModel == nil)
+		}
+		if r.OutsideModel == nil && !found {
 			s = g.enter(plan, r, end)
 		}
 	})
@@ -282,9 +312,7 @@ func (g *grower) aim(m template, s *sprout, from, to sim.Time, node sim.NodeID) 
 		func(p point) bool { return p.dirty == m.dirty && p.mark == m.mark },
 		func(point) bool { return true },
 	}
-	if !m.aimed && m.elected {
-		likes = []func(point) bool{func(p point) bool { return p.elected }, func(p point) bool { return p.leads }, likes[2]}
-	} else if !m.aimed {
+	if !m.aimed {
 		likes = likes[2:]
 	} else if g.below(3) == 0 {
 		likes = likes[1:]

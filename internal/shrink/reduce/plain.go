@@ -141,30 +141,40 @@ func (x *simplifier) search() {
 	const manyFaults, tooMany = 20, 320
 	x.shorten()
 	x.allowForWait()
-	reduced := x.best.Size().Faults <= manyFaults
-	if reduced {
-		x.reduce(x.unit)
+	removed := uint64(0) // the budget that removing has had for the best plan
+	remove := func(budget uint64) {
+		x.reduce(budget)
+		if len(x.best.Plan.Faults) <= plainFaults+1 && x.recast(x.unit/2) {
+			x.reduce(x.unit / 6)
+		}
+		removed = budget
+	}
+	if x.best.Size().Faults <= manyFaults {
+		remove(x.unit)
 	} else if len(x.best.Plan.Overrides) == 0 {
 		x.dropLateFaults()
 	}
-	g := newGrower(x)
+	var g *grower
 	for over := x.until(x.growth()); !IsPlain(x.best.Plan) && !x.whole.bounds.Script && !over(); {
-		gained := g.grow(x.unit)
-		if !gained && (reduced || x.best.Size().Faults > tooMany) {
+		if g == nil {
+			g = newGrower(x)
+		}
+		switch {
+		case g.grow(x.unit):
+			x.keepAnomaly()
+			remove(min(x.unit, usualUnit) / 3)
+		case removed < x.unit && x.best.Size().Faults <= tooMany:
+			x.allowAnomalies(false)
+			remove(x.unit)
+		default:
 			x.allowAnomalies(x.best.Size().Faults > plainFaults)
 			continue
 		}
-		x.keepAnomaly()
-		x.reduce(min(x.unit, usualUnit) / 3)
-		reduced = true
 		if x.best.Size().Faults <= fewFaults { // such a run tells more about the failure than the first
-			g = newGrower(x)
+			g = nil
 		}
 	}
 	x.allowAnomalies(false)
-	if len(x.best.Plan.Faults) <= plainFaults+1 && x.recast(x.unit/2) {
-		x.reduce(x.unit / 6)
-	}
 	if len(x.best.Plan.Overrides) > 0 || len(x.best.Plan.Faults) > fewFaults || x.stopped() {
 		return
 	}

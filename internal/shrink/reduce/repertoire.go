@@ -12,12 +12,27 @@ import (
 
 // A repertoire is what a grower draws its faults from.
 type repertoire struct {
-	all, crashes []template
-	byKind       [][]template
-	rare         [][]template // the crashes that have met unsynced writes, by their mark
-	reveals      bool         // the last crash came shortly before the violation, so it may only have shown earlier damage
-	messages     []string     // the types that servers have received
-	refused      []faults.Kind
+	all, crashes    []template
+	byKind          [][]template
+	rare            [][]template  // the crashes that have met unsynced writes, by their mark
+	reveals         bool          // the last crash came shortly before the violation, so it may only have shown earlier damage
+	elects          bool          // a leader has taken over within the last timeouts before the violation
+	messages        []string      // the types that servers have received
+	inside, outside []faults.Kind // of the runs with a single fault, by whether the model allows them
+}
+
+func (r *repertoire) noteModel(f faults.Fault, inside bool) {
+	if !inside {
+		r.outside = append(r.outside, f.Kind())
+	} else if !slices.Contains(r.inside, f.Kind()) {
+		r.inside = append(r.inside, f.Kind())
+	}
+}
+
+// isRefused reports whether the model seems to lack the kind of a fault. One refusal may be only for its target or length.
+func (r *repertoire) isRefused(f faults.Fault) bool {
+	i := slices.Index(r.outside, f.Kind())
+	return i >= 0 && slices.Contains(r.outside[i+1:], f.Kind()) && !slices.Contains(r.inside, f.Kind())
 }
 
 // learn fills the repertoire from a failing plan and the points of its run.
@@ -26,6 +41,7 @@ func (g *grower) learn(plan faults.Plan, points []point, violated sim.Time) {
 		if p.event == sim.KindDeliver && !slices.Contains(g.messages, p.name) {
 			g.messages = append(g.messages, p.name)
 		}
+		g.elects = g.elects || p.elected && p.at <= violated && violated-p.at < sim.Time(3*g.unit)
 	}
 	for _, e := range plan.Faults {
 		if e.At > violated || e.Fault.Kind() == "pause" && len(plan.Overrides) > 0 { // the pauses of a schedule mean nothing elsewhere
@@ -75,17 +91,22 @@ func (g *grower) draw() template {
 
 // unaimed is a fault for any time. Mostly it lasts long enough for a timeout or an election.
 func (g *grower) unaimed() (_ faults.Entry, ok bool) {
-	m := g.draw()
-	if len(g.all) > 0 && g.below(3) > 0 {
+	var m template
+	long := time.Duration(3+g.below(27)) * 100 * time.Millisecond
+	splits := slices.ContainsFunc(g.all, func(m template) bool { return m.Fault.Kind() == "partition" })
+	switch {
+	case splits && len(g.servers) > 0 && g.below(3) == 0:
+		return faults.Entry{Fault: g.cutOff(pick(g, g.servers)), For: long}, true
+	case len(g.all) > 0:
 		m = pick(g, pick(g, g.byKind))
-	} else if m.Fault != nil {
-		m.Fault = faults.Rename(m.Fault, g.renaming(point{}, point{}))
+	default:
+		m = g.stock()
 	}
 	if m.Fault == nil {
 		return faults.Entry{}, false
 	}
 	if m.For > 0 && g.below(3) > 0 {
-		m.For = time.Duration(3+g.below(27)) * 100 * time.Millisecond
+		m.For = long
 	}
 	return faults.Entry{Fault: faults.Forget(m.Fault), Moment: m.Moment, For: m.For}, true
 }
@@ -107,24 +128,28 @@ func (g *grower) stock() template {
 		all = append(all, faults.Partition{Groups: [][]sim.NodeID{g.servers[:2], g.servers[2:]}})
 	}
 	if len(g.clients) > 0 {
-		client := pick(g, g.clients)
-		others := slices.DeleteFunc(slices.Concat(g.servers[1:], g.clients), func(id sim.NodeID) bool { return id == client })
-		all = append(all, faults.Straggler{From: []sim.NodeID{client}, Duplicate: g.below(2) == 0, Count: 1 << g.below(3)},
-			faults.Partition{Groups: [][]sim.NodeID{{g.servers[0], client}, others}})
+		all = append(all, faults.Straggler{From: []sim.NodeID{pick(g, g.clients)}, Duplicate: g.below(2) == 0, Count: 1 << g.below(3)}, g.cutOff(g.servers[0]))
 	}
 	if len(g.messages) > 0 {
 		lost := faults.Filter{Type: pick(g, g.messages), To: g.servers[:1]}
 		all = append(all, lost, faults.Filter{Type: lost.Type})
 	}
-	all = slices.DeleteFunc(all, func(f faults.Fault) bool { return slices.Contains(g.refused, f.Kind()) })
+	all = slices.DeleteFunc(all, g.isRefused)
 	if len(all) == 0 {
 		return template{}
 	}
-	m := template{Entry: faults.Entry{Fault: pick(g, all), For: g.between(g.unit/2, 3*g.unit)}, point: point{node: g.servers[0]}}
-	if m.Fault.Kind() == "isolate" && g.below(2) == 0 { // some bugs of a new leader last for one round trip, unless it is cut off
-		m.elected, m.For = true, g.between(2*g.unit, 8*g.unit)
+	return template{Entry: faults.Entry{Fault: pick(g, all), For: g.between(g.unit/2, 3*g.unit)}, point: point{node: g.servers[0]}}
+}
+
+// cutOff separates a server from all others, alone or with one client.
+func (g *grower) cutOff(server sim.NodeID) faults.Fault {
+	i := g.below(len(g.clients) + 1)
+	if i == len(g.clients) {
+		return faults.Isolate{Target: faults.On(server)}
 	}
-	return m
+	side := []sim.NodeID{server, g.clients[i]}
+	rest := slices.DeleteFunc(slices.Concat(g.servers, g.clients), func(id sim.NodeID) bool { return slices.Contains(side, id) })
+	return faults.Partition{Groups: [][]sim.NodeID{side, rest}}
 }
 
 // after places the fault of a template just after a point.

@@ -2,6 +2,7 @@ package reduce
 
 import (
 	"slices"
+	"strings"
 
 	"distsim/faults"
 	"distsim/internal/kernel/role"
@@ -93,7 +94,7 @@ func pointsOf(t *sim.Trace) (all []point) {
 		switch r.Kind {
 		case sim.KindBoot, sim.KindTimer, sim.KindDeliver:
 			led := s.leads
-			if i := slices.IndexFunc(r.Fields, func(f sim.Field) bool { return f.Name == "role" }); i >= 0 {
+			if i := slices.IndexFunc(r.Fields, func(f sim.Field) bool { return f.Name == "role" || strings.HasSuffix(f.Name, ".role") }); i >= 0 {
 				s.leads = role.Of(r.Fields[i].Text) == role.Leader
 			}
 			if s.leads && !led {

@@ -122,7 +122,7 @@ func (g *grower) faultAt(p point) faults.Entry {
 	if p.send != "" && g.x.whole.inside && (g.below(4) == 0 || g.trail[p.step].lost && g.below(2) == 0) {
 		to := []sim.NodeID{p.to}
 		f := pick(g, []faults.Fault{faults.Filter{Type: p.send, To: to}, faults.Filter{Type: p.send}, faults.Straggler{Type: p.send, To: to}})
-		if !slices.Contains(g.refused, f.Kind()) {
+		if !g.isRefused(f) {
 			return faults.Entry{Fault: f, At: max((p.at/microsecond-1)*microsecond, g.base.Start), For: g.between(g.unit/2, 3*g.unit)}
 		}
 	}
