@@ -77,6 +77,9 @@ func (g *grower) grow(budget uint64) bool {
 	}
 	if g.elects && g.most > 0 && x.whole.inside {
 		ways = append(ways, &way{try: g.depose})
+		if len(found(x.failing, x.whole.property).Ops) > 0 { // the new leader may have answered too soon
+			ways = append(ways, &way{try: g.depose}, &way{try: g.depose})
+		}
 	}
 	if x.best.Size().Faults > fewFaults {
 		ways = append(ways, &way{try: g.reseed})
@@ -243,7 +246,8 @@ func (g *grower) move() (found bool) {
 // bugs of a new leader last for only one round trip, unless it is cut off.
 func (g *grower) depose() (found bool) {
 	s, found := g.start()
-	for since := sim.Time(0); s != nil && !found && len(s.plan.Faults) < min(g.most, plainFaults); {
+	most := min(g.most, 2+g.below(4)/3)
+	for since := sim.Time(0); s != nil && !found && len(s.plan.Faults) < most; {
 		i := slices.IndexFunc(s.points, func(p point) bool { return p.elected && p.at > since })
 		if i < 0 || g.isRefused(faults.Isolate{}) {
 			break
@@ -253,7 +257,7 @@ func (g *grower) depose() (found bool) {
 			p.at = max(p.at, plan.Start) + sim.Time(g.between(g.unit/32, g.unit))
 		}
 		cut := faults.Isolate{Target: faults.On(p.node), Clients: first && g.below(4) > 0}
-		e := faults.Entry{Fault: cut, At: (p.at/microsecond + 1) * microsecond, For: g.between(g.unit, 3*g.unit)}
+		e := faults.Entry{Fault: cut, At: (p.at/microsecond + 1) * microsecond, For: g.between(g.unit, 4*g.unit)}
 		plan.Faults, since = g.x.whole.bounds.Clamp(append(slices.Clip(plan.Faults), e), g.x.whole.original), e.At
 		s, found = g.run(plan, s.pace)
 	}
@@ -262,7 +266,7 @@ func (g *grower) depose() (found bool) {
 
 // start is a run without faults. Mostly it is one that earlier chains have used.
 func (g *grower) start() (_ *sprout, found bool) {
-	if len(g.healthy) > 0 && g.below(8) > 0 {
+	if len(g.healthy) > 0 && g.below(5) > 0 {
 		return pick(g, g.healthy), false
 	}
 	plan, pace := g.fresh(), max(g.x.best.Seen.At/sim.Time(g.x.best.Seen.Records+1), 1)
