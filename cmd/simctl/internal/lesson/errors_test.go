@@ -70,7 +70,7 @@ func TestBadLessons(t *testing.T) {
 // A file of progress is read whole or refused.
 func TestState(t *testing.T) {
 	for text, want := range map[string]string{
-		`{"version":2,"lessons":[]}`: "written by a newer simctl",
+		`{"version":3,"lessons":[]}`: "written by a newer simctl",
 		`{"lessons":{}}`:             "there is no version",
 		`{"version":1,"lessons":{`:   "damaged",
 		`hello`:                      "damaged",
@@ -84,11 +84,12 @@ func TestState(t *testing.T) {
 	s, _ := ReadState(nil)
 	s.Enter("x", Result{Questions: 2, Right: 1, Done: true})
 	s.Enter("x", Result{Questions: 1})
+	s.Enter("x", Result{Questions: 2, Right: 2, Done: true})
 	data, err := s.Encode()
 	if err != nil {
 		t.Fatal(err)
 	}
-	if again, err := ReadState(data); err != nil || again.Lessons["x"] != s.Lessons["x"] || !again.Lessons["x"].Done {
-		t.Errorf("%v of %s, want a lesson that stays done", err, data)
+	if again, err := ReadState(data); err != nil || again.Lessons["x"] != s.Lessons["x"] || again.Lessons["x"] != (Result{Questions: 2, Right: 1, Done: true}) {
+		t.Errorf("%v of %s, want a lesson that stays done, with its first result", err, data)
 	}
 }

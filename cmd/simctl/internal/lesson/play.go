@@ -31,6 +31,10 @@ type Result struct {
 	Questions int  `json:"questions"`
 	Right     int  `json:"right"` // at the first try
 	Done      bool `json:"done"`  // to its end
+
+	// Answers has the letters that the student tried in a browser, with a comma between questions: "ba,c".
+	// A question has none if it was answered in a terminal, or before version 2 of the state.
+	Answers string `json:"answers,omitempty"`
 }
 
 // Play takes a student through a lesson. It ends early where the answers do. What was answered Before is not

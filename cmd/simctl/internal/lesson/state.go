@@ -9,8 +9,8 @@ import (
 	"distsim/internal/text/textfile"
 )
 
-// stateVersion is that of the files that this build writes.
-const stateVersion = 1
+// stateVersion is that of the files that this build writes. Version 1 has no answers.
+const stateVersion = 2
 
 // State is what a student has done, by lesson.
 type State struct {
@@ -48,6 +48,7 @@ func ReadState(data []byte) (*State, error) {
 			return nil, fmt.Errorf("damaged: %d of %d answers of lesson %q are right; name another file", r.Right, r.Questions, name)
 		}
 	}
+	s.Version = stateVersion
 	if s.Lessons == nil {
 		s.Lessons = map[string]Result{}
 	}
@@ -60,10 +61,14 @@ func (s *State) Encode() ([]byte, error) {
 	return append(data, '\n'), err
 }
 
-// Enter keeps how far the student came. A lesson that was done stays so when it is begun again.
+// Enter keeps how far the student came. A lesson that was done keeps its result, unless it now has other questions.
 func (s *State) Enter(name string, r Result) {
-	if s.Lessons[name].Done && !r.Done {
+	old := s.Lessons[name]
+	if old.Done && (!r.Done || r.Questions == old.Questions) {
 		return
+	}
+	if !old.Done && r.Answers == "" {
+		r.Answers = old.Answers // a terminal continues what a browser began
 	}
 	s.Lessons[name] = r
 }

@@ -115,7 +115,7 @@ func heartbeat(v visitor) {
 	v.sees(".recording .steps .bad", "are lost")
 	v.sees(".end", "2 of 3")
 	state, err := lesson.ReadState([]byte(v.eval(`localStorage.getItem('distsim.progress.1')`)))
-	if err != nil || state.Lessons["split-brain"] != (lesson.Result{Questions: 3, Right: 2, Done: true}) {
+	if err != nil || state.Lessons["split-brain"] != (lesson.Result{Questions: 3, Right: 2, Done: true, Answers: "bc,a,b"}) {
 		v.Errorf("simctl reads the progress as %+v, %v", state, err)
 	}
 	if foreign := v.eval(`performance.getEntriesByType('resource').map(r => r.name).filter(n => !n.startsWith(%q))`, v.site); foreign != "" {

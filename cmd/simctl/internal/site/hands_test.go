@@ -199,7 +199,7 @@ func links(s student) {
 		link[:9]:                               "This link is damaged",
 		link[:4]:                               "This link is damaged",
 		strings.Replace(link, "200ms", "300ms", 1):     "This link is damaged",
-		strings.Replace(link, "check=1", "check=2", 1): "has version 2",
+		strings.Replace(link, "check=2", "check=3", 1): "has version 3",
 		released + "&if=explode+n1+at+1s":              "unknown change",
 		released + "&if=crash+n9+at+1s":                "there is no node n9",
 		released + "&challenge=%3Cimg+src%3Dx%3E":      `there is no challenge "<img src=x>"`,

@@ -46,7 +46,6 @@ export function keys(view: View): void {
   addEventListener("keydown", (e) => {
     if (e.ctrlKey || e.metaKey || e.altKey || e.defaultPrevented || (e.target as Element).closest("input, select, .rows")) return;
     const acts: Record<string, () => void> = {
-      ArrowRight: () => view.go(view.reached() + 1), ArrowLeft: () => view.go(view.reached() - 1),
       "+": () => view.zoom(0.5), "=": () => view.zoom(0.5), "-": () => view.zoom(2),
       "0": () => view.look(0, view.run.end), s: () => view.lookAtStory(),
       "/": () => document.querySelector<HTMLInputElement>("input[type=search]")?.focus(),

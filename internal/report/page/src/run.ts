@@ -56,6 +56,7 @@ export const long = 2e5; // µs
 const beginEvents = new Set(["boot", "timer", "deliver", "miss", "fault", "heal"]);
 
 export class Run {
+  hash = ""; // of the trace; only a site sets it, where several runs have one title
   readonly end: number;
   readonly scenes: Scene[][];
   readonly operations: Operation[] = [];
@@ -105,6 +106,14 @@ export class Run {
   startOfEvent(record: number): number {
     while (record > 1 && this.time(record - 1) === this.time(record) && !beginEvents.has(this.kindOf(record))) record--;
     return record;
+  }
+
+  // resumedBy is the first event of a node that resumes at a record: what it was about to do. It is 0 if there is none.
+  resumedBy(record: number): number {
+    const end = this.endOfEvent(record);
+    const resume = this.kindOf(record) === "heal" ? end : record;
+    const goesOn = this.time(end + 1) === this.time(record) && this.col.node[end + 1] === this.col.node[resume];
+    return this.kindOf(resume) === "resume" && goesOn ? end + 1 : 0;
   }
 
   kindOf(record: number): string { return this.doc.kinds[this.col.kind[record] ?? 0] ?? ""; }

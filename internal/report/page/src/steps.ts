@@ -37,6 +37,7 @@ export function stepList(view: View): HTMLElement {
   const tested = h("small", { class: "tested" });
   const list = h("ol", { "aria-label": "steps" });
   let marked: number | undefined;
+  let opened: number | undefined; // the step at which the story has opened, until the cursor leaves it
   const mark = () => {
     marked = view.reached();
     list.querySelectorAll("button").forEach((button, i) => {
@@ -45,6 +46,9 @@ export function stepList(view: View): HTMLElement {
     });
     const current = list.querySelector<HTMLElement>("[aria-current=true]");
     if (current) reveal(list, current);
+    if (marked !== opened || view.step >= 0) opened = undefined;
+    const fault = list.querySelector<HTMLElement>(".fault");
+    if (fault && opened !== undefined && !view.story?.size && current?.matches(".bad")) reveal(list, fault); // the caption has the violation
   };
   const fill = () => {
     const story = view.story;
@@ -55,8 +59,17 @@ export function stepList(view: View): HTMLElement {
     const [id, client, n] = /\b(c\d+)#(\d+)/.exec(view.story?.steps.map((step) => step.text).join(" ") ?? "") ?? [];
     key.textContent = id ? `${id} is named after operation ${n} of client ${client}.` : "";
     list.classList.toggle("long", (view.story?.steps.length ?? 0) > 16);
-    list.replaceChildren(...(view.story ? stepRows(view.story, (i) => view.go(i)) : []));
+    list.replaceChildren(...(view.story ? stepRows(view.story, choose) : []));
     mark();
+    queueMicrotask(() => { // the cursor follows a new story
+      opened = view.reached();
+      mark();
+    });
+  };
+  const choose = (i: number) => {
+    view.go(i);
+    if (!matchMedia("(max-width: 760px)").matches) return;
+    for (const part of [list.closest(".picture")?.querySelector(".cluster"), list.children[i]]) part?.scrollIntoView({ block: "nearest" });
   };
   list.addEventListener("keydown", (e) => {
     const now = view.reached();

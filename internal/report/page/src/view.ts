@@ -78,6 +78,8 @@ export class View {
   endOf(step: Step): number {
     const at = Math.floor(step.at_ns / 1000);
     const next = this.story?.steps.find((x) => x.record > step.record && this.run.time(x.record) === at);
+    const resumed = next ? 0 : this.run.resumedBy(step.record);
+    if (resumed) return this.run.endOfEvent(resumed); // before the node's overdue timers tell it how late it is
     if (!next && this.story?.size && this.run.time(step.record) === at) return this.run.endOfEvent(step.record);
     if (!next) return after(this.run.col.at, at) - 1;
     return Math.min(this.run.endOfEvent(step.record), next.impossible ? Infinity : next.record - 1);
@@ -89,6 +91,12 @@ export class View {
     const selected = steps[this.step];
     if (selected && this.isAt(selected) && this.record === this.endOf(selected)) return this.step;
     return steps.map((x) => x.record <= this.record && x.at_ns < (this.cursor + 1) * 1000).lastIndexOf(true);
+  }
+
+  // onStep reports whether the cursor is exactly where the step that it has reached would put it.
+  onStep(): boolean {
+    const step = this.story?.steps[this.reached()];
+    return step !== undefined && this.isAt(step) && this.record === this.endOf(step);
   }
 
   isAt(step: Step): boolean { return this.cursor === Math.min(this.run.end, Math.floor(step.at_ns / 1000)); }

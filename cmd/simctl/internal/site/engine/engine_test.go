@@ -90,7 +90,7 @@ func TestBadRequests(t *testing.T) {
 		`{"op":"run","path":` + path(strings.Repeat(`"x",`, mostChanges)+`"x"`) + `}`: "100 changes",
 		`{"op":"name","path":` + path("") + `}`:                                       "record 0 sends no message",
 		`{"op":"item","text":"# T\n> scenario: split-brain"}`:                         "neither a question",
-		`{"op":"state","text":"{\"version\":2}"}`:                                     "newer simctl",
+		`{"op":"state","text":"{\"version\":3}"}`:                                     "newer simctl",
 	} {
 		if got := string((&Engine{Scenarios: scenarios.All()}).Answer([]byte(request))); !strings.HasPrefix(got, `{"error"`) || !strings.Contains(got, want) {
 			t.Errorf("%.60s: got %.200s, want %s", request, got, want)

@@ -42,7 +42,8 @@ export function align(before: Shown, now: Shown): void {
 export function showDifference(first: Shown, second: Shown): void {
   const failing = [second.view, first.view].find((view) => view.story?.property);
   if (failing?.story) failing.go(failing.story.steps.length - 1);
-  else if (second.outcome.parts_ns) first.view.seek(second.outcome.parts_ns / 1000);
+  const at = failing?.cursor ?? (second.outcome.parts_ns ? second.outcome.parts_ns / 1000 : first.view.cursor);
+  for (const { view } of [first, second]) if (view !== failing) view.seek(at);
 }
 
 // together makes two views show the same time.

@@ -19,6 +19,13 @@ export interface Runs {
   attempt: Attempt | undefined;
 }
 
+// Commands are what the buttons of a header can do.
+export interface Commands {
+  go(e: Experiment, rebuild?: boolean): Promise<boolean>;
+  undo: (() => void) | undefined; // undefined: there is no earlier state
+  keep(): Experiment; // writes the current state into the address bar, and returns it
+}
+
 export function isQuiet(e: Experiment): boolean {
   const changes = e.base.changes ?? [];
   const ofLesson = e.lesson && !e.challenge; // its scripted run stays beside the changed one
@@ -28,11 +35,12 @@ export function isQuiet(e: Experiment): boolean {
 // quiet is the same scenario with the same parameters, but without faults and requests.
 export function quiet(e: Experiment): Experiment {
   const kept = (changed(e).changes ?? []).filter((c) => /^(set|turn|scenario|build) /.test(c));
-  return { ...e, base: { ...e.base, changes: [...kept, "quiet"] }, changes: [], versus: "", before: e };
+  return { ...e, base: { ...e.base, changes: [...kept, "quiet"] }, changes: [], versus: "" };
 }
 
-export function header(content: Content, e: Experiment, { all, now }: Runs, go: (e: Experiment, rebuild?: boolean) => Promise<boolean>): HTMLElement {
+export function header(content: Content, e: Experiment, { all, now }: Runs, commands: Commands): HTMLElement {
   const { own } = content;
+  const { go } = commands;
   const { scenario } = own?.file ? own.start : all[0].outcome;
   const challenge = content.challenges.find((c) => c.name === e.challenge);
   const twin = findScenario(content, findScenario(content, now.outcome.scenario)?.twin ?? "")?.name;
@@ -52,28 +60,29 @@ export function header(content: Content, e: Experiment, { all, now }: Runs, go: 
     !isQuiet(e) && act("Quiet cluster", quiet(e)),
     ...(own?.rebuilds ? buildButtons(e, go) : []),
   ];
-  const begun = !challenge || e.changes.length > 0 || Boolean(e.versus); // before that there is nothing to compare, undo or share
+  const begun = !challenge || Boolean(commands.undo || e.versus); // before that there is nothing to compare, undo or share
   return h("header", { class: "line" }, e.lesson && h("a", { class: "act main", href: lessonAddress(e.lesson) }, "← Back to the lesson"),
     h("h1", {}, challenge?.title ?? scenario.replace(/^go-test\/.*?\.(?=Test|Fuzz)/, "")), ...settings, begun && compare(),
-    begun ? h("span", { class: "line share" }, e.changes.length > 1 && act("Undo all", { changes: [] }), undo(e, go), copyLink(e, now), savePlan(now)) : invitation());
+    begun ? h("span", { class: "line share" }, e.changes.length > 1 && act("Undo all", { changes: [] }), undo(commands), copyLink(commands), savePlan(now)) : invitation());
 }
 
-export function frontHeader(e: Experiment, { view }: Shown, go: (e: Experiment) => Promise<boolean>): HTMLElement {
+export function frontHeader(e: Experiment, commands: Commands): HTMLElement {
+  const timeline: HTMLAnchorElement = h("a", { class: "act", href: address(e), onclick: () => (timeline.href = address(commands.keep())) }, "Open with its timeline");
   return h("header", { class: "line" }, h("h1", {}, "Try to break this Raft cluster"), h("span", { class: "soft" }, "Click a server to crash it or cut it off."),
-    e.changes.length > 0 && h("span", { class: "line share" }, undo(e, go), h("a", { class: "act", href: address({ ...e, at: String(view.cursor) }) }, "Open with its timeline")));
+    commands.undo && h("span", { class: "line share" }, undo(commands), timeline));
 }
 
 function invitation(): HTMLElement { return h("span", { class: "soft" }, "Click a node or a message, then press play."); }
 
-function undo(e: Experiment, go: (e: Experiment) => Promise<boolean>): HTMLElement {
-  const previous = e.changes.length > 0 ? { ...e, changes: e.changes.slice(0, -1) } : e.before; // without one the button stays, and so keeps the focus
-  return button("Undo", () => previous && go(previous), { "data-key": "Undo", "aria-disabled": String(!previous) });
+// undo stays if there is no earlier state, and so keeps the focus.
+function undo(commands: Commands): HTMLElement {
+  return button("Undo", () => commands.undo?.(), { "data-key": "Undo", "aria-disabled": String(!commands.undo) });
 }
 
-// copyLink puts the link into the address bar too: only a secure site may write to the clipboard.
-function copyLink(e: Experiment, { view }: Shown): HTMLElement {
+// copyLink falls back on the address bar: only a secure site may write to the clipboard.
+function copyLink({ keep }: Commands): HTMLElement {
   const copy = button("Copy link", async () => {
-    history.replaceState(null, "", address({ ...e, at: String(Math.floor(view.cursor)) }));
+    keep();
     try {
       await navigator.clipboard.writeText(location.href);
       copy.textContent = "Link copied";

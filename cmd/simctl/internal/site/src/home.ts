@@ -2,25 +2,29 @@
 
 import { h } from "../../../../../internal/report/page/src/dom";
 import { address, lessonAddress } from "./address";
-import { type Content, findScenario, type Lesson, type Scenario } from "./content";
+import { type Content, type Lesson, type Scenario } from "./content";
 import { type Engine } from "./engine";
-import { Lab } from "./lab";
 import { progressFile, results } from "./progress";
 
-export function lessonList(content: Content, engine: Engine): HTMLElement {
-  const list = h("ol", { class: "tiles" });
-  const fill = () => list.replaceChildren(...content.lessons.map(tile));
-  fill();
-  return h("div", { class: "list" }, cluster(content, engine), ...challengeList(content), h("h2", {}, "Lessons"),
-    h("p", {}, "Predict what a cluster will do, watch it, find the cause, and measure the fix. No background in distributed systems is needed."),
-    list, progressFile(engine, fill));
+// frontRun is the cluster of the front page before the first move.
+export const frontRun = "scenario=raft&set=nodes=5&set=clients=1&set=ops=1&given=quiet";
+
+// frontPage has the lessons beside a cluster to play with, or on a narrow screen below it.
+export function frontPage(content: Content, engine: Engine, cluster: HTMLElement): HTMLElement {
+  return h("div", { class: "list home" }, h("div", {}, h("div", { class: "front" }, cluster), ...challengeList(content)), h("div", {}, ...lessons("h2", content, engine)));
 }
 
-function cluster(content: Content, engine: Engine): HTMLElement {
-  if (!findScenario(content, "raft")) return h("h1", {}, "Watch distributed systems fail");
-  const lab = new Lab(content, engine, true);
-  void lab.follow(new URLSearchParams("scenario=raft&set=nodes=5&set=clients=1&set=ops=1&given=quiet"));
-  return h("div", { class: "front" }, lab.element);
+export function lessonList(content: Content, engine: Engine): HTMLElement {
+  return h("div", { class: "list" }, ...lessons("h1", content, engine), ...challengeList(content));
+}
+
+function lessons(heading: "h1" | "h2", content: Content, engine: Engine): HTMLElement[] {
+  const list = h("ol", { class: "tiles lessons" });
+  const fill = () => list.replaceChildren(...content.lessons.map(tile));
+  fill();
+  return [h(heading, {}, "Lessons"),
+    h("p", {}, "Predict what a cluster will do, watch it, find the cause, and measure the fix. No background in distributed systems is needed."),
+    list, progressFile(engine, fill)];
 }
 
 function challengeList({ challenges }: Content): HTMLElement[] {

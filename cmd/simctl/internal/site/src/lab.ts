@@ -1,17 +1,19 @@
 // A run, the means to change it, and another run to compare it with.
 
 import { h } from "../../../../../internal/report/page/src/dom";
+import { follow, placeOf, returnTo, storyOf } from "../../../../../internal/report/page/src/link";
 import { player } from "../../../../../internal/report/page/src/player/player";
-import { address, changed, experiment, type Experiment } from "./address";
+import { address, changed, experiment, type Experiment, readPlace, spell } from "./address";
 import { align, copySelection, shareSelection, showDifference, verdictOf } from "./compare";
 import { type Content, findScenario } from "./content";
 import { faults, knobs } from "./controls";
 import { type Attempt, type Engine, type Outcome, type Path } from "./engine";
-import { frontHeader, header, isQuiet, quiet, type Runs, status } from "./header";
+import { type Commands, frontHeader, header, isQuiet, quiet, type Runs, status } from "./header";
 import { Hints } from "./hints";
 import { changeList, Moves } from "./moves";
-import { buildOf, isBuild, modelWarning, rebuilt } from "./own";
+import { buildOf, isBuild, modelWarning, rebuilt, sourceLine, withdraw } from "./own";
 import { pane, type Shown } from "./pane";
+import { Trail } from "./trail";
 import { viewOf } from "./unpack";
 import { button, complaint } from "./widgets";
 
@@ -28,17 +30,22 @@ export class Lab {
   private last: { key: string; now: Shown } | undefined; // what is on the page, and the key of its base
   private asked = 0; // only the latest experiment is shown
   private changing = false;
+  private readonly trail: Trail;
+  private state: (() => Experiment) | undefined; // of what is on the page
 
-  // On the front page it shows only the picture, and leaves the address alone.
-  constructor(private readonly content: Content, private readonly engine: Engine, private readonly front = false) {}
+  // On the front page it shows only the picture.
+  constructor(private readonly content: Content, private readonly engine: Engine, readonly front = false) {
+    this.trail = new Trail(front ? "#/" : "#/run");
+  }
 
   // follow shows the experiment of a link, or only what is wrong with it.
   async follow(query: URLSearchParams): Promise<void> {
+    this.state = undefined; // the entry of the history is no longer that of the page
     try {
       const e = experiment(query);
       this.problems.replaceChildren();
       if (this.last?.key !== JSON.stringify(e.base)) this.body.replaceChildren(h("p", { class: "waiting" }, "Simulating …"));
-      await this.open(e);
+      await this.open(e, () => this.trail.arrive());
     } catch (problem) {
       this.close();
       this.body.replaceChildren();
@@ -48,15 +55,18 @@ export class Lab {
 
   close(): void {
     this.asked++;
+    this.state = undefined;
     this.drawn.abort();
   }
 
-  // open reports whether the experiment is shown, and not a later one.
-  private async open(e: Experiment): Promise<boolean> {
+  // open reports whether the experiment is shown, and not a later one. Before it is, enter gives it an entry of the history.
+  private async open(e: Experiment, enter: () => void): Promise<boolean> {
     const mine = ++this.asked;
     try {
       const runs = await this.simulate(e);
-      if (mine === this.asked) this.draw({ ...e, at: "" }, runs, parseInt(e.at ?? ""));
+      if (mine !== this.asked) return false;
+      enter();
+      this.draw(e, runs);
     } catch (problem) {
       if (mine === this.asked) throw problem;
     }
@@ -67,24 +77,33 @@ export class Lab {
     this.problems.replaceChildren(complaint(problem));
   }
 
-  // go shows an experiment. One that is refused leaves the last one as it is.
+  // go shows an experiment that is made from the current one, which Undo then returns to.
   private async go(e: Experiment, rebuild = false): Promise<boolean> {
-    if (this.changing) return false; // it was made from a run that is being replaced
+    const current = this.state?.();
+    return current !== undefined && this.replace({ ...e, about: current.about }, [...this.trail.earlier(), address(current)], rebuild);
+  }
+
+  // replace shows an experiment in a new entry of the history. One that is refused leaves the last one as it is.
+  private async replace(e: Experiment, earlier: string[], rebuild = false): Promise<boolean> {
+    if (this.changing || !this.state) return false; // it was made from a run that is being replaced
+    this.trail.keep(this.state());
     this.changing = true;
+    const restore = this.content.own && withdraw(this.body, rebuild);
     try {
       const asked = this.asked;
       if (rebuild) {
         this.problems.replaceChildren();
         e = await rebuilt(e, this.engine);
       }
-      const shown = asked === this.asked && (await this.open(e));
-      if (shown && !this.front) history.pushState(null, "", address(e));
+      const shown = asked === this.asked && (await this.open(e, () => this.trail.push(e, earlier)));
+      if (shown && this.state) this.trail.keep(this.state());
       return shown;
     } catch (problem) {
       this.complain(problem);
       return false;
     } finally {
       this.changing = false;
+      restore?.();
     }
   }
 
@@ -115,8 +134,8 @@ export class Lab {
     return { now, attempt, all: now === before ? [now] : [before, now], labels: ["Original run", "What if"] };
   }
 
-  // draw puts the cursor at a time in µs; NaN: where it was.
-  private draw(e: Experiment, runs: Runs, at: number): void {
+  private draw(opened: Experiment, runs: Runs): void {
+    const e = { ...opened, at: "", places: [] }; // what a change starts from: the cursor is in the views
     const restore = remember(this.body);
     this.drawn.abort();
     this.drawn = new AbortController();
@@ -128,9 +147,10 @@ export class Lab {
 
     const panes = this.front ? [] : all.map((run, i) => pane(labels[i] ?? "", run, this.engine, gone));
     if (all[1]) align(all[0], all[1]);
+    this.carryOver(opened, runs);
     const titles = all[1] ? all.map((run, i) => `${labels[i]}: ${verdictOf(run)}`) : [];
     const picture = player(all.map((run) => run.view), { gone, steps: !challenge && all.some((run) => run.view.story?.property), labels: titles });
-    this.carryOver(e, runs, at);
+    const commands = this.track(e, runs);
     const acted = all.indexOf(now);
     const moves = new Moves(now, picture, acted, this.engine, {
       change: (words, cursor) => void this.change({ ...e, at: String(cursor) }, words),
@@ -140,33 +160,65 @@ export class Lab {
       onlyMoves: Boolean(challenge),
     });
     if (panes[acted]) moves.watch(panes[acted].tracks);
-    const go = (next: Experiment, rebuild?: boolean) => this.go(next, rebuild);
-    const remove = (index: number) => void go({ ...e, changes: e.changes.filter((_, i) => i !== index) });
+    const remove = (index: number) => void this.go({ ...e, changes: e.changes.filter((_, i) => i !== index) });
     const outside = challenge || now.outcome.verdict === "holds" ? {} : now.outcome.hands.outside; // it only qualifies a failure
 
-    const verdict = (!this.front || e.changes.length > 0) && status(e, runs, challenge);
-    if (verdict && !challenge && !e.versus) verdict.append(moves.untested(e.changes));
+    const judged = () => {
+      const line = status(e, runs, challenge);
+      if (!challenge && !e.versus) line.append(moves.untested(e.changes));
+      return line;
+    };
+    const verdict = (!this.front || e.changes.length > 0) && judged();
+    if (verdict) now.view.listen((change) => change === "story" && verdict.replaceChildren(...judged().childNodes));
 
     this.problems.replaceChildren();
-    this.body.replaceChildren(h("div", { class: e.versus ? "hands versus" : "hands" }, this.front ? frontHeader(e, now, go) : header(this.content, e, runs, go),
+    this.body.replaceChildren(h("div", { class: e.versus ? "hands versus" : "hands" }, this.front ? frontHeader(e, commands) : header(this.content, e, runs, commands),
       !e.versus && this.hints?.element, verdict,
-      this.content.own && modelWarning(all[1] ?? now), picture.element, moves.element,
+      sourceLine(all[1] ?? now), this.content.own && modelWarning(all[1] ?? now), picture.element, moves.element,
       h("div", { class: "changes" }, changeList(e.changes, outside, remove)), !challenge && !this.front && this.settings(e, now),
       !this.front && h("details", { class: "section timeline", open: !isQuiet(e) }, h("summary", {}, "Timeline and properties"), h("div", { class: "panes" }, ...panes.map((p) => p.element)))));
     restore();
     if (this.front && !matchMedia("(prefers-reduced-motion: reduce)").matches) {
-      if (Number.isNaN(at) && e.changes.length === 0) now.view.seek(0); // the first election
+      if (!opened.at && e.changes.length === 0) now.view.seek(0); // the first election
       picture.play();
     }
   }
 
-  // carryOver keeps the cursor and the selection, as long as the base is the same.
-  private carryOver(e: Experiment, { now, all }: Runs, at: number): void {
+  // track keeps the state of the page in its address. The front page leaves its address alone until the first move.
+  private track(e: Experiment, { all }: Runs): Commands {
+    const views = all.map((run) => run.view);
+    let { about } = e;
+    for (const view of views) {
+      let { property } = placeOf(view);
+      view.listen((change) => {
+        if (change === "story" && view.story && view.story.property !== property) about = property = view.story.property;
+      });
+    }
+    const state = () => ({ ...e, about, at: String(Math.max(...views.map((view) => view.cursor))), places: views.map((view) => spell(placeOf(view))) });
+    this.state = state;
+    const keep = () => {
+      if (this.state === state && (!this.front || location.hash.includes("?"))) this.trail.keep(state());
+      return state();
+    };
+    follow(views, keep);
+    const previous = this.trail.previous(e);
+    return { keep, go: (next, rebuild) => this.go(next, rebuild), undo: previous && (() => void this.replace(previous, this.trail.earlier().slice(0, -1))) };
+  }
+
+  // carryOver puts the cursors where the experiment says. What it does not say stays as it was, as long as the base is the same.
+  private carryOver(e: Experiment, { now, all }: Runs): void {
     const key = JSON.stringify(e.base);
     const old = this.last?.key === key ? this.last.now.view : undefined;
     this.last = { key, now };
-    const first = isQuiet(e) && !this.content.own ? settled : (now.outcome.parts_ns ?? now.view.story?.steps[0]?.at_ns ?? 0) / 1000;
-    now.view.seek(Number.isNaN(at) ? (old?.cursor ?? first) : at);
+    const at = parseInt(e.at ?? "");
+    const begin = this.content.own ? Math.ceil(now.outcome.hands.from_ns / 1000) : settled; // of a quiet cluster
+    const first = isQuiet(e) ? begin : (now.outcome.parts_ns ?? now.view.story?.steps[0]?.at_ns ?? 0) / 1000;
+    all.forEach(({ view }, i) => {
+      const place = e.places?.[i];
+      if (place) return returnTo(view, readPlace(place, at));
+      if (old && placeOf(old).all && view.story?.other) view.tellStory(storyOf(view, view.story.property, true));
+      view.seek(Number.isNaN(at) ? (old?.cursor ?? first) : at);
+    });
     if (e.versus && all[1] && Number.isNaN(at)) showDifference(all[0], all[1]);
     shareSelection(all.map((run) => run.view));
     if (old) copySelection(old, now.view);

@@ -5,19 +5,25 @@ import { address, lessonAddress } from "./address";
 import { type Item, type Lesson, load } from "./content";
 import { type Engine, type Exhibit, type Feedback, type Path } from "./engine";
 import { exhibit } from "./exhibit";
-import { enter, type Result, results } from "./progress";
+import { addTry, enter, type Result, results, triesOf } from "./progress";
 import { button, insist, paragraphs, prose } from "./widgets";
 
 export class LessonPage {
   readonly element: HTMLElement;
-  private readonly result: Result = { questions: 0, right: 0, done: false };
-  private seen: string[] = []; // the changes of the last run shown
-  private answeredBefore = 0; // questions that are not asked again
+  private result = fresh();
+  private asked = 0; // questions on the page
 
   constructor(readonly lesson: Lesson, private readonly next: Lesson | undefined, private readonly engine: Engine, private readonly gone: AbortSignal) {
     this.element = h("article", { class: "lesson" }, h("h1", {}, lesson.title), h("p", { class: "soft" }, `${lesson.minutes} minutes · ${lesson.teaches}`));
-    const before = results().get(lesson.name);
-    if (before && !before.done) [this.answeredBefore, this.result.right] = [before.questions, before.right];
+    Object.assign(this.result, results().get(lesson.name));
+    void this.play();
+  }
+
+  // again asks all questions once more. The stored result stays that of the first time.
+  private again(): void {
+    this.element.replaceChildren(...[...this.element.children].slice(0, 2));
+    [this.result, this.asked] = [fresh(), 0];
+    scrollTo(0, 0);
     void this.play();
   }
 
@@ -31,10 +37,11 @@ export class LessonPage {
       else if (item.kind === "question") await this.question(item, i);
       else page.append(await insist(page, () => this.show(i)));
     }
-    enter(this.lesson.name, { ...this.result, done: true });
+    enter(this.lesson.name, { ...this.result, questions: this.asked, right: Math.min(this.result.right, this.asked), done: true });
+    const { right, questions } = results().get(this.lesson.name) ?? this.result;
     page.append(...(await insist(page, () => this.challenges())));
-    page.append(h("p", { class: "end line" }, `${this.result.right} of ${this.result.questions} answers were right on the first try.`,
-      h("a", { class: "act main", href: this.next ? lessonAddress(this.next.name) : "#/" }, this.next ? "Next: " + this.next.title : "All lessons")));
+    page.append(h("p", { class: "end line" }, `${right} of ${questions} answers were right on the first try.`, button("Take it again", () => this.again()),
+      h("a", { class: "act main", href: this.next ? lessonAddress(this.next.name) : "#/lessons" }, this.next ? "Next: " + this.next.title : "All lessons")));
   }
 
   // challenges links to those that are about the lesson's property.
@@ -53,15 +60,16 @@ export class LessonPage {
 
   private async show(item: number): Promise<HTMLElement> {
     const x = await this.ask<Exhibit>(item);
-    if (x.run) this.seen = x.run.changes ?? [];
     return exhibit(x, this.engine, (run) => this.link(run, []), this.gone);
   }
 
-  // comparison puts a changed run beside what it has in common with the last one shown.
-  private comparison(run: Path): string {
+  // evidence links to the run of an answer at the instant of its question, beside the run above that it changes.
+  private evidence(run: Path, { shared, about, at_ns }: Feedback): HTMLElement {
     const all = run.changes ?? [];
-    const n = all.findIndex((change, i) => change !== this.seen[i] || i === all.length - 1);
-    return this.link({ ...run, changes: all.slice(0, n) }, all.slice(n));
+    const n = shared ?? all.length;
+    const at = at_ns === undefined ? "" : String(Math.ceil(at_ns / 1000));
+    const href = address({ base: { ...run, changes: all.slice(0, n) }, changes: all.slice(n), about: about ?? this.lesson.about, lesson: this.lesson.name, at });
+    return h("a", { href }, shared === undefined ? "See the run" : "Compare the runs");
   }
 
   private link(base: Path, changes: string[]): string {
@@ -77,27 +85,43 @@ export class LessonPage {
     const rows = (item.choices ?? []).map((text, i) =>
       box.appendChild(h("div", { class: "choice", "aria-live": "polite" }, button(h("span", {}, ...prose(text)).textContent, () => chosen?.(i)))));
     const early = this.ask<Feedback[]>(index).catch(() => undefined); // while the student thinks
-    const first = this.result.questions++ < this.answeredBefore ? -1 : await choice();
-    rows[first]?.classList.add("chosen");
+    const { result } = this;
+    const number = this.asked++;
+    const isNew = number >= result.questions;
+    const tries = isNew ? [await choice()] : triesOf(result, number).filter((i) => rows[i]);
+    const isOpen = mode === "" && tries.length > 0 && (isNew || (!result.done && number === result.questions - 1));
+    rows[tries[0] ?? -1]?.classList.add("chosen");
     box.disabled = mode !== "";
     const graded = await insist(this.element, async () => (await early) ?? this.ask<Feedback[]>(index));
     const right = graded.findIndex((f) => f.right);
-    const reveal = (i: number) => this.reveal(rows[i], graded[i]);
-    if (first === right) this.result.right++;
-    if (first >= 0) enter(this.lesson.name, this.result);
+    const record = (i: number) => {
+      if (!triesOf(result, number).includes(i)) addTry(result, number, i);
+      enter(this.lesson.name, result);
+    };
+    if (isNew) {
+      Object.assign(result, { questions: number + 1, right: result.right + Number(tries[0] === right), done: false });
+      tries.forEach(record);
+    }
     if (mode === "pretest") return;
-    reveal(first);
-    for (let i = first; mode === "" && i >= 0 && i !== right; ) reveal((i = await choice()));
-    reveal(right);
+    const reveal = (i: number) => this.reveal(rows[i], graded[i], true);
+    tries.forEach(reveal);
+    while (isOpen && !tries.includes(right)) {
+      const i = await choice();
+      tries.push(i);
+      record(i);
+      reveal(i);
+    }
+    this.reveal(rows[right], graded[right], false);
     chosen = reveal;
   }
 
-  private reveal(row: HTMLElement | undefined, feedback: Feedback | undefined): void {
+  private reveal(row: HTMLElement | undefined, feedback: Feedback | undefined, tried: boolean): void {
     if (!row || !feedback || row.dataset["right"]) return;
     const { right, text, run } = feedback;
-    const compared = run?.changes && this.lesson.mode === "";
     row.dataset["right"] = String(right);
-    row.append(h("p", {}, h("b", {}, right ? "✓ Right. " : "✗ Wrong. "), ...prose(text + " ", this.lesson.images),
-      compared && h("a", { href: this.comparison(run) }, "Compare the runs")));
+    row.append(h("p", {}, h("b", {}, !tried ? "This is the answer. " : right ? "✓ Right. " : "✗ Wrong. "), ...prose(text + " ", this.lesson.images),
+      run && this.lesson.mode === "" && this.evidence(run, feedback)));
   }
 }
+
+function fresh(): Result { return { questions: 0, right: 0, done: false }; }

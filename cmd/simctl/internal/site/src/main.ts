@@ -1,9 +1,9 @@
 // The site: the part of the address behind # says which page is shown.
 
 import { h } from "../../../../../internal/report/page/src/dom";
-import { type Content, load } from "./content";
+import { type Content, findScenario, load } from "./content";
 import { Engine } from "./engine";
-import { lessonList, scenarioList } from "./home";
+import { frontPage, frontRun, lessonList, scenarioList } from "./home";
 import { Lab } from "./lab";
 import { LessonPage } from "./lesson";
 import { ownAddress } from "./own";
@@ -25,7 +25,7 @@ class Site {
     });
     this.engine.start();
     const systems = content.own ? h("a", { href: ownAddress(content.own) }, content.own.title) : h("a", { href: "#/scenarios" }, "Scenarios");
-    page.before(h("nav", { class: "line" }, h("b", {}, "distsim"), content.lessons.length > 0 && h("a", { href: "#/" }, "Lessons"), systems), busy);
+    page.before(h("nav", { class: "line" }, h("a", { class: "brand", href: "#/" }, "distsim"), content.lessons.length > 0 && h("a", { href: "#/lessons" }, "Lessons"), systems), busy);
   }
 
   route(): void {
@@ -33,18 +33,34 @@ class Site {
     const [path, rest] = location.hash.split("?");
     const query = new URLSearchParams(rest);
     if (this.reading?.page.element.isConnected) this.reading.scrolled = scrollY;
-    if (path === "#/run") {
-      this.lab ??= new Lab(this.content, this.engine);
-      void this.lab.follow(query);
-      return this.show(query.get("scenario") ?? "", this.lab.element);
-    }
-    this.lab?.close();
-    this.lab = undefined;
+    if (path === "#/run") return this.show(query.get("scenario") ?? "", this.experiment(query, false).element);
+    const { content } = this;
+    const home = ["", "#", "#/"].includes(path ?? "");
+    if (home && content.lessons.length > 0 && findScenario(content, "raft")) return this.front(rest ? query : new URLSearchParams(frontRun));
+    this.closeLab();
     if (path === "#/lesson") return this.lesson(query.get("name") ?? "");
     this.closeLesson();
-    if (!["", "#", "#/", "#/scenarios"].includes(path ?? "")) return this.show("Damaged link", complaint("This link is damaged: the site has no such page. Ask for the whole link."));
-    if (path === "#/scenarios" || this.content.lessons.length === 0) this.show("Scenarios", scenarioList(this.content));
-    else this.show("Lessons", lessonList(this.content, this.engine));
+    if (!home && path !== "#/lessons" && path !== "#/scenarios") return this.show("Damaged link", complaint("This link is damaged: the site has no such page. Ask for the whole link."));
+    if (path === "#/scenarios" || content.lessons.length === 0) this.show("Scenarios", scenarioList(content));
+    else this.show("Lessons", lessonList(content, this.engine));
+  }
+
+  private experiment(query: URLSearchParams, front: boolean): Lab {
+    if (this.lab?.front !== front) this.closeLab();
+    this.lab ??= new Lab(this.content, this.engine, front);
+    void this.lab.follow(query);
+    return this.lab;
+  }
+
+  private closeLab(): void {
+    this.lab?.close();
+    this.lab = undefined;
+  }
+
+  private front(query: URLSearchParams): void {
+    this.closeLesson();
+    const { element } = this.experiment(query, true);
+    if (!element.isConnected) this.show("Lessons", frontPage(this.content, this.engine, element));
   }
 
   private lesson(name: string): void {

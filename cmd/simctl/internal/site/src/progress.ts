@@ -8,6 +8,7 @@ export interface Result {
   questions: number;
   right: number;
   done: boolean;
+  answers?: string; // as in lesson.Result
 }
 
 interface State {
@@ -15,7 +16,9 @@ interface State {
   lessons: Record<string, Result>;
 }
 
-const key = "distsim.progress.1";
+const key = "distsim.progress.1"; // of all versions
+const version = 2;
+const letterA = "a".charCodeAt(0);
 const largestFile = 1 << 20;
 
 // known is all there is where the browser refuses to store anything.
@@ -31,16 +34,29 @@ export function results(): Map<string, Result> {
 }
 
 function encoded(): string {
-  return JSON.stringify({ version: 1, lessons: Object.fromEntries(known) }, null, 2) + "\n";
+  return JSON.stringify({ version, lessons: Object.fromEntries(known) }, null, 2) + "\n";
 }
 
-// enter keeps how far a lesson came. One that was done stays so when it is begun again.
+// enter keeps how far a lesson came. One that was done keeps its result, unless the lesson now has other questions.
 export function enter(name: string, result: Result): void {
-  if (results().get(name)?.done && !result.done) return;
+  const old = results().get(name);
+  if (old?.done && (!result.done || result.questions === old.questions)) return;
+  if (old && !result.done && result.questions < old.questions) return; // another tab, or a file, is behind
   known.set(name, { ...result });
   try {
     localStorage.setItem(key, encoded());
   } catch { /* it can still be saved as a file */ }
+}
+
+// triesOf are the choices that the student has tried for a question, in order. It is empty if they were not recorded.
+export function triesOf({ answers = "" }: Result, question: number): number[] {
+  return [...(answers.split(",")[question] ?? "")].map((letter) => letter.charCodeAt(0) - letterA);
+}
+
+export function addTry(result: Result, question: number, choice: number): void {
+  const answers = (result.answers ?? "").split(",");
+  answers[question] = (answers[question] ?? "") + String.fromCharCode(letterA + choice);
+  result.answers = answers.join(",");
 }
 
 // progressFile lets the student take the progress along. loaded is called when a file was read.
@@ -49,9 +65,7 @@ export function progressFile(engine: Engine, loaded: () => void): HTMLElement {
   const read = async (file: File) => {
     if (file.size > largestFile) throw new Error("over 1 MiB, too large for a progress file");
     const state = await engine.ask<State>({ op: "state", text: await file.text() });
-    for (const [name, result] of Object.entries(state.lessons)) {
-      if (result.questions >= (results().get(name)?.questions ?? 0)) enter(name, result);
-    }
+    for (const [name, result] of Object.entries(state.lessons)) enter(name, result);
     loaded();
   };
   const chooser = h("input", { type: "file", accept: ".json", hidden: true, onchange: () => {

@@ -47,6 +47,7 @@ export class Player {
   private readonly seconds = h("input", { type: "number", min: 0, step: "any", "aria-label": "cursor in seconds" });
   private cursor = 0; // µs, with a fraction while it plays
   private seeking = false;
+  private moved = false; // since the player was made
   private frame = 0; // 0: it has never played
 
   constructor(private readonly views: View[], options: Options) {
@@ -69,7 +70,12 @@ export class Player {
     this.pause();
     const at = Math.max(...views.map((view) => view.cursor));
     this.seek(at, views.map((view) => (view.cursor === at ? view.record : undefined)));
+    this.moved = false;
+    document.addEventListener("keydown", (e) => this.pageKey(e, Boolean(options.steps)), options.gone && { signal: options.gone });
   }
+
+  // leading is the run in which a step was last selected, or else the first.
+  private leading(): View { return this.views.find((view) => view.step >= 0) ?? (this.views[0] as View); }
 
   // play begins again if the cursor is at the end, or at the violation at which a report opens.
   play(): void {
@@ -129,6 +135,7 @@ export class Player {
 
   private show(at: number, records: (number | undefined)[]): void {
     this.cursor = at;
+    this.moved = true;
     this.seeking = true;
     this.views.forEach((view, i) => view.seek(at, records[i]));
     this.seeking = false;
@@ -165,7 +172,10 @@ export class Player {
   private follow(view: View, picture: Picture): void {
     view.listen((change) => {
       if (change === "select") picture.showSelection();
-      if (change === "step") this.pause();
+      if (change === "step") {
+        this.pause();
+        for (const other of this.views) if (other !== view) other.step = -1;
+      }
       if (change === "story") picture.draw();
       if (change === "cursor" && !this.seeking) this.show(view.cursor, this.views.map((other) => (other === view ? view.record : undefined)));
       if (change === "cursor" && this.playing && view.cursor < view.run.end) view.reveal(view.cursor);
@@ -189,12 +199,31 @@ export class Player {
     seconds.addEventListener("change", () => this.byHand(() => this.seek(seconds.value === "" ? this.cursor : Math.round(seconds.valueAsNumber * 1e6))));
     return h("div", { class: "controls" }, button("previous change", "Shift+←", -1), this.toggle,
       button("next change", "Shift+→", 1), speed, slider, h("label", {}, seconds, " s"),
-      ...slideTools(this.views, this.pace, labels, () => this.pause()));
+      ...slideTools(this.views, this.pace, labels, { pause: () => this.pause(), begin: () => this.beginPresenting() }));
+  }
+
+  // beginPresenting returns the run to present first. A player that has just opened, before all steps or at the violation, goes to the first step.
+  private beginPresenting(): View {
+    const view = this.leading();
+    const steps = view.story?.steps ?? [];
+    const reached = steps[view.reached()];
+    if (!this.moved && view.step < 0 && steps.length > 0 && (!reached || reached.impossible)) view.go(0);
+    return view;
+  }
+
+  // pageKey takes the arrow keys while no player has the focus, if this one is nearest to the middle of the window.
+  private pageKey(e: KeyboardEvent, listsSteps: boolean): void {
+    const by = directionOf(e);
+    if (!by || (e.target as Element).closest(".player, input, select, .rows, [popover]") || nearestPlayer() !== this.element) return;
+    const view = this.leading();
+    if (e.shiftKey || !listsSteps || !view.story?.steps.length) return this.key(e);
+    e.preventDefault();
+    view.go(view.reached() + by);
   }
 
   private key(e: KeyboardEvent): void {
-    const by = ({ ArrowLeft: -1, ArrowRight: 1 } as const)[e.key as "ArrowLeft" | "ArrowRight"];
-    if (!by || e.defaultPrevented || e.ctrlKey || e.metaKey || e.altKey || e.target === this.seconds || e.target === this.speed) return;
+    const by = directionOf(e);
+    if (!by || e.target === this.seconds || e.target === this.speed) return;
     e.preventDefault();
     this.byHand(() => this.jump(e.shiftKey ? "changes" : "events", by));
   }
@@ -210,6 +239,20 @@ export class Player {
       for (const picture of this.pictures) picture.fit(width / columns - gap);
     }).observe(ruler);
   }
+}
+
+// directionOf is that of an arrow key which is still to be handled.
+function directionOf(e: KeyboardEvent): 1 | -1 | undefined {
+  if (e.defaultPrevented || e.ctrlKey || e.metaKey || e.altKey) return undefined;
+  return ({ ArrowLeft: -1, ArrowRight: 1 } as const)[e.key as "ArrowLeft" | "ArrowRight"];
+}
+
+function nearestPlayer(): Element | undefined {
+  const distance = (element: Element) => {
+    const { top, bottom } = element.getBoundingClientRect();
+    return Math.max(top - innerHeight / 2, innerHeight / 2 - bottom);
+  };
+  return [...document.querySelectorAll(".player")].sort((a, b) => distance(a) - distance(b))[0];
 }
 
 // panelTitles has first those that all pictures share, and last that of the selected node.

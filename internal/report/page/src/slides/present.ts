@@ -21,12 +21,17 @@ export function present(slides: (() => SVGElement)[], at: number): void {
     else return;
     e.preventDefault();
   };
-  const onclose = () => dialog.remove(); // which also ends the full screen
-  const onfullscreenchange = () => document.fullscreenElement || dialog.close();
-  const frame = h("div", { tabindex: -1, autofocus: true, onfullscreenchange }, screen, h("button", { "aria-label": "close", onclick: () => dialog.close() }, "✕"));
+  const close = () => dialog.close();
+  const onclose = () => {
+    removeEventListener("popstate", close);
+    dialog.remove(); // which also ends the full screen
+  };
+  const onfullscreenchange = () => document.fullscreenElement || close();
+  const frame = h("div", { tabindex: -1, autofocus: true, onfullscreenchange }, screen, h("button", { "aria-label": "close", onclick: close }, "✕"));
   const dialog: HTMLDialogElement = h("dialog", { class: "presenting", "aria-label": "presentation", onkeydown, onclose }, frame);
   show(at);
   document.body.append(dialog);
   dialog.showModal();
+  addEventListener("popstate", close);
   frame.requestFullscreen?.().catch(() => undefined); // if the browser refuses, the slide fills the window
 }
