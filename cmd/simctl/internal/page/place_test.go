@@ -12,7 +12,7 @@ import (
 
 func TestAReportOpensAtItsFaultAndReloadsAtItsRecord(t *testing.T) {
 	p := openPlayer(t, 390, page.Run{Result: recorded(t, "split-brain")})
-	const faultIsInView = `(list => list.scrollHeight > list.clientHeight && list.querySelector('.fault').offsetTop >= list.scrollTop)(document.querySelector('.steps ol'))`
+	const faultIsInView = `(list => list.scrollHeight > list.clientHeight && list.querySelector('button').offsetTop >= list.scrollTop)(document.querySelector('.steps ol'))`
 	if !ask[bool](p, faultIsInView) {
 		t.Error("want an outline that is longer than its box, and that opens with its fault in view")
 	}

@@ -47,7 +47,7 @@ export function stepList(view: View): HTMLElement {
     const current = list.querySelector<HTMLElement>("[aria-current=true]");
     if (current) reveal(list, current);
     if (marked !== opened || view.step >= 0) opened = undefined;
-    const fault = list.querySelector<HTMLElement>(".fault");
+    const fault = list.querySelector<HTMLElement>(".fault") ?? list.querySelector("button"); // only an outline marks its faults
     if (fault && opened !== undefined && !view.story?.size && current?.matches(".bad")) reveal(list, fault); // the caption has the violation
   };
   const fill = () => {
