@@ -21,7 +21,7 @@
 //   - move puts consecutive faults from its end into a healthy run, with the servers renamed by their roles.
 //   - chain adds one fault at a time, just after a situation like the one that the fault has met (situations.go).
 //   - follow changes the runs that have had the rarest steps of the failing one (trail.go).
-//   - depose isolates successive leaders, if the violation has followed an election.
+//   - depose isolates successive leaders, if a client has seen the violation soon after an election.
 //   - reseed runs the beginning of other seeds, and walk changes a plan with few faults at random (randomwalk.go).
 //
 // repertoire.go has their faults. Reduce removes what it can from each plan that they find. The last stage polishes a

@@ -75,11 +75,11 @@ func (g *grower) grow(budget uint64) bool {
 	if len(g.servers) > 0 && g.most > 0 {
 		ways = append(ways, &way{try: g.move}, &way{try: g.chain}, &way{try: g.follow}, &way{try: g.follow})
 	}
-	if g.elects && g.most > 0 && x.whole.inside {
-		ways = append(ways, &way{try: g.depose})
-		if len(found(x.failing, x.whole.property).Ops) > 0 { // the new leader may have answered too soon
-			ways = append(ways, &way{try: g.depose}, &way{try: g.depose})
-		}
+	if g.elects && g.most > 1 && x.whole.inside && len(found(x.failing, x.whole.property).Ops) > 0 {
+		ways = append(ways, &way{try: g.depose}, &way{try: g.depose}, &way{try: g.depose})
+	}
+	if g.most == 1 { // there is little to aim at
+		ways = append(ways, &way{try: g.guess}, &way{try: g.guess}, &way{try: g.guess})
 	}
 	if x.best.Size().Faults > fewFaults {
 		ways = append(ways, &way{try: g.reseed})
@@ -283,7 +283,7 @@ func (g *grower) start() (_ *sprout, found bool) {
 
 // run runs a plan until soon after its faults, and returns what later faults can be aimed at.
 func (g *grower) run(plan faults.Plan, pace sim.Time) (s *sprout, found bool) {
-	x, end := g.x, plan.Start+sim.Time(3*g.unit)
+	x, end := g.x, plan.Start+sim.Time(g.unit)
 	for _, e := range plan.Faults {
 		end = max(end, e.At+sim.Time(e.For))
 	}

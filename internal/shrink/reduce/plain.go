@@ -140,6 +140,10 @@ func (x *simplifier) cheapestAsk() shrink.Ask {
 func (x *simplifier) search() {
 	const manyFaults, tooMany = 20, 320
 	x.shorten()
+	if x.unit < leastCost { // it pays for no run
+		x.cut = true
+		return
+	}
 	x.allowForWait()
 	removed := uint64(0) // the budget that removing has had for the best plan
 	remove := func(budget uint64) {
@@ -179,7 +183,7 @@ func (x *simplifier) search() {
 		return
 	}
 	// Some faults may only delay the clients until another one begins.
-	if g = newGrower(x); IsPlain(x.best.Plan) && g.most > 0 && g.grow(x.unit/3) {
+	for g = newGrower(x); IsPlain(x.best.Plan) && g.most > 0 && g.grow(uint64(g.most)*x.unit/2); g = newGrower(x) {
 		x.reduce(x.unit / 6)
 	}
 	if g.vary(x.unit) {
