@@ -633,6 +633,11 @@ const (
 	//  - before: goes on to its end
 	//  - since: [violates `message-storm`](debugging.md#a-message-storm)
 	MessageLoops Rule = 8
+
+	// ReceivedReplies: a write in the scenario `split-brain`, for `acknowledged-writes-kept`
+	//  - before: is acknowledged when the server replies
+	//  - since: is acknowledged when the client has that reply
+	ReceivedReplies Rule = 8
 )
 
 // The faults of guests, since version 8.

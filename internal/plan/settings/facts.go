@@ -48,6 +48,9 @@ type Facts struct {
 	// NoPowerLoss keeps the liveness phase from crashing servers, under the rule LivenessWithinModel.
 	NoPowerLoss bool
 
+	// ChecksByRules says that an invariant depends on the rules, so the plan must name them. A world's build function sets it.
+	ChecksByRules bool
+
 	// If MaxDown is set, TooManyDown is the first fault that has exceeded it by the rule of package down.
 	MaxDown     int
 	TooManyDown error

@@ -6,7 +6,7 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/hunt/engine"
-	"distsim/internal/text/english"
+	"distsim/internal/plan/settings"
 	"distsim/nodes/kv"
 	"distsim/nodes/primary"
 	"distsim/scenarios/internal/kit"
@@ -49,7 +49,8 @@ func splitBrain() *engine.Scenario {
 			for range b.Values.Int("nodes") {
 				b.World.AddServer(primary.New(primary.Config{}))
 			}
-			b.World.AddInvariant(atMostOnePrimary{}, nothingThrownAway{})
+			b.World.AddInvariant(atMostOnePrimary{}, &nothingThrownAway{})
+			settings.Of(b.World).ChecksByRules = true
 			kit.AddKVClients(b, splitThink())
 		},
 		Judge:      kit.JudgeKV,
@@ -172,25 +173,4 @@ func (atMostOnePrimary) Check(w *sim.World, node sim.NodeID) *sim.Violation {
 func believes(w *sim.World, id sim.NodeID) bool {
 	s, ok := w.Node(id).(*primary.Server)
 	return ok && s.Leads()
-}
-
-// nothingThrownAway looks at what a primary does with its store when it steps
-// down, and at what crashes erase.
-type nothingThrownAway struct{}
-
-func (nothingThrownAway) Name() string { return ackedKept }
-
-func (nothingThrownAway) Check(w *sim.World, node sim.NodeID) *sim.Violation {
-	s, ok := w.Node(node).(*primary.Server)
-	if !ok || len(s.Lost()) == 0 {
-		return lostAfterCrash(w, node)
-	}
-	last := s.Lost()[len(s.Lost())-1]
-	return &sim.Violation{
-		Headline: fmt.Sprintf("%v discards acknowledged writes", node),
-		Detail: fmt.Sprintf("%v stepped down and discarded acknowledged writes to %s, such as %s = %q",
-			node, english.Plural(len(s.Lost()), "key"), last.Key, last.Value),
-		Nodes:  []sim.NodeID{node},
-		Fields: []sim.Place{{Node: node, Field: "lost"}, {Node: node, Field: "role"}},
-	}
 }

@@ -13,6 +13,8 @@ import (
 	"distsim/internal/dev/testlevel"
 	"distsim/internal/hunt/engine"
 	"distsim/internal/plan/planfile"
+	"distsim/internal/run"
+	"distsim/internal/semantics"
 	"distsim/scenarios"
 	"distsim/sim"
 	"distsim/sim/history/ops"
@@ -80,6 +82,37 @@ func TestARequestToAServerThatTheClientNeverAsksIsRefused(t *testing.T) {
 	_, err := with(t, begin(t, s, 1), "quiet").With("request c1 to n2 audit: [a1] at 1s")
 	if err == nil || !strings.Contains(err.Error(), "send it to n1") {
 		t.Errorf("got %v, want a refusal that names the coordinator", err)
+	}
+}
+
+// The trace of an older plan has the violation, so that plan keeps it.
+func TestAWriteIsAcknowledgedWhenItsClientHasTheReply(t *testing.T) {
+	const written = "quiet;split n1 at 500ms;request c1 to n2 put: {key: x, value: red} at 900ms;"
+	const reply = "n2>c1 kv.Reply 1"
+	for changes, lost := range map[string]bool{
+		"heal at 1s": true,
+		"drop " + reply + " at 920ms;heal at 921ms":           false,
+		"crash c1 at 905ms;heal at 1s":                        false,
+		"delay " + reply + " by 200ms at 920ms;heal at 921ms": true, // it arrives after the loss
+		"delay " + reply + " by 2s at 920ms;heal at 921ms":    false,
+	} {
+		s, _ := scenarios.Find(scenarios.All(), "split-brain")
+		b := begin(t, s, 1)
+		for change := range strings.SplitSeq(written+changes, ";") {
+			b = with(t, b, change)
+		}
+		for version, want := range map[int]bool{semantics.ReceivedReplies.Before(): true, semantics.ReceivedReplies.Since(): lost} {
+			plan := b.Plan()
+			plan.Semantics = version
+			again, err := s.Run(plan, scenarios.Options{})
+			if err != nil {
+				t.Fatal(err)
+			}
+			got := slices.ContainsFunc(again.Result.Findings, func(f run.Finding) bool { return f.Property == "acknowledged-writes-kept" })
+			if got != want {
+				t.Errorf("%s, semantics %d: a write is lost: %t, want %t", changes, version, got, want)
+			}
+		}
 	}
 }
 
