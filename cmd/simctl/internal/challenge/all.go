@@ -4,7 +4,6 @@ import (
 	"distsim/cmd/simctl/internal/whatif"
 	"distsim/faults"
 	"distsim/internal/run"
-	"distsim/sim"
 )
 
 // All lists the challenges, the easiest first.
@@ -33,14 +32,9 @@ func splitBrain() *Challenge {
 		Fix: Fix{"Raft", "against split-brain-quorum",
 			"Raft gets the same faults and requests at the same times. It acknowledges a write only when a majority has it."},
 
-		stages: []stage{{"two primaries", violates("one-primary")}, {"an acknowledged write", writeAcknowledged}},
-		goal:   "the loss of an acknowledged write",
-		objection: func(r *run.Result) string {
-			if len(changes(r, "lost", func(f sim.Field) bool { return f.Int > 0 })) == 0 {
-				return "These servers have no disks, so a crash loses writes too. Remove the crashes, and do it with the network."
-			}
-			return ""
-		},
+		stages:    []stage{{"two primaries", violates("one-primary")}, {"an acknowledged write", writeAcknowledged}},
+		goal:      "the loss of an acknowledged write",
+		objection: notByPartition,
 	}
 }
 
@@ -78,7 +72,7 @@ func blockedCommit() *Challenge {
 	return &Challenge{
 		Name:  "blocked-commit",
 		Title: "Block two-phase commit",
-		Task:  "n1 coordinates transfers between accounts on n2 and n3. Keep a participant in doubt, with its account locked, for more than 2 seconds.",
+		Task:  "n1 coordinates transfers between accounts on n2 and n3. Keep a running participant in doubt, with its account locked, for more than 2 seconds.",
 		Hints: []string{
 			"A participant that has voted yes may neither commit nor abort on its own.",
 			`Click n1, and send it a transfer. Press "next change" until a participant has voted yes.`,
@@ -100,7 +94,7 @@ func twoHolders() *Challenge {
 	return &Challenge{
 		Name:  "two-holders",
 		Title: "Get two holders of one lock",
-		Task:  "A holder trusts its 1-second lease by its own clock, and allows for 5% of drift. Use clock skew to get c1 and c2 into the critical section together.",
+		Task:  "A holder trusts its 1-second lease by its own clock, and allows for 5% of drift. Use clock skew to get c1 and c2 into the critical section together, without a pause or an early timer.",
 		Hints: []string{
 			"The servers end a lease by their clock, the holder by its own. Which must be slower?",
 			"Make the clock of c1 run at 0.5×, and send an acquire from c1. Play until the grant has reached c1.",
@@ -125,6 +119,9 @@ func twoHolders() *Challenge {
 			}
 			if has(r, "pause") {
 				return "A pause can outlast a lease too. Remove it, and do it with a clock."
+			}
+			if !has(r, "clock_drift") {
+				return "No clock runs at another rate in this run. Do it with a clock."
 			}
 			return ""
 		},
@@ -152,6 +149,7 @@ func figure8() *Challenge {
 			{"a second leader", func(r *run.Result) bool { return len(showing(r, "raft.role", "leader")) > 1 }},
 			{"a commit of an older term's entry", violates("raft.commits-own-term")},
 		},
-		goal: "the overwriting of a committed entry",
+		goal:   "the overwriting of a committed entry",
+		sooner: overwritten,
 	}
 }

@@ -25,11 +25,12 @@ type Challenge struct {
 	Requests []string    `json:"requests"` // that the page offers
 	Fix      Fix         `json:"fix"`
 
-	stages    []stage                  // on the way to the violation
-	goal      string                   // the violation, as something that is missing
-	explain   func(*run.Result) string // why moves that look right have not caused it; "": there are none
-	objection func(*run.Result) string // why a violation does not count; "": it does
-	cure      string                   // the task of a second stage, in which the run must pass again; "": none
+	stages    []stage                        // on the way to the violation
+	goal      string                         // the violation, as something that is missing
+	sooner    func(*run.Result) *run.Finding // the goal in a run that ends before Property is violated; may be nil
+	explain   func(*run.Result) string       // why moves that look right have not caused it; "": there are none
+	objection func(*run.Result) string       // why a violation does not count; "": it does
+	cure      string                         // the task of a second stage, in which the run must pass again; "": none
 }
 
 // stage is something that a run can reach.
@@ -114,6 +115,9 @@ func (c *Challenge) Advance(p Progress, change string, r *run.Result) Progress {
 	p.Solved, p.NextNS = false, 0
 
 	found := violation(r, c.Property)
+	if found == nil && c.sooner != nil {
+		found = c.sooner(r)
+	}
 	switch {
 	case p.void:
 		p.Text = "Only moves count in a challenge; undo the other changes."

@@ -106,6 +106,7 @@ const (
 	held     = "request c1 acquire: {lock: l1}; wait 500ms; "
 	contend  = "; request c2 acquire: {lock: l1}"
 	written  = "split n1; wait 500ms; request c1 to n2 " + put + "; wait 500ms; "
+	crashed  = "crash n1; wait 500ms; request c1 to n2 " + put + "; wait 300ms; "
 	stalled  = "crash n1; wait 520ms; restart n1"
 	twoLogs  = "split n1; request c1 " + put + "; until n3 raft.role leader; split n3; until n1 raft.commit 2; "
 )
@@ -155,6 +156,11 @@ func TestNearMissesSolveNothing(t *testing.T) {
 	for _, c := range []struct{ name, script, want string }{
 		{"split-brain", "split n1,c1; wait 1s; heal", "reaches: two primaries. Missing: an acknowledged write; the loss"},
 		{"split-brain", "split n1,c1; request c1 " + put + "; wait 1s; heal", "reaches: two primaries; an acknowledged write. Missing: the loss"},
+		{"split-brain", "split n1; wait 500ms; request c1 to n2 " + put + "; until n2 keys 1; wait 12ms; drop n2; heal", "Missing: the loss"},
+		{"split-brain", "split n1; wait 500ms; request c1 to n2 " + put + "; wait 2ms; crash c1; wait 1s; heal", "Missing: an acknowledged write"},
+		{"split-brain", crashed + "restart n1", "no partition had cut off the heartbeats of n1"},
+		{"split-brain", "split n1; wait 500ms; heal; wait 500ms; " + crashed + "restart n1", "no partition had cut off"},
+		{"split-brain", crashed + "split n1; restart n1; wait 500ms; heal", "no partition had cut off"},
 		{"split-brain", written + "crash n2,n3", "Remove the crashes"},
 		{"split-brain", written + "crash n2; restart n2; heal", "Remove the crashes"},
 		{"split-brain", "request c1 " + put + "; wait 1s; crash n1,n2", "an acknowledged write. Missing"},
@@ -189,10 +195,10 @@ func TestNearMissesSolveNothing(t *testing.T) {
 func TestFixesAreExercised(t *testing.T) {
 	s := begin(t, "blocked-commit", time.Second)
 	s.play(transfer + "until n2 transactions prepared; crash n1")
-	crashed := s.cursor
+	crashedAt := s.cursor
 	s.change(s.challenge.Fix.Change)
 	s.cursor = 0
-	if s.when("n1", "role", "coordinator") > crashed || s.when("n4", "transactions", "prepared") > crashed {
+	if s.when("n1", "role", "coordinator") > crashedAt || s.when("n4", "transactions", "prepared") > crashedAt {
 		t.Error("n1 does not crash as the coordinator of a prepared transaction")
 	}
 

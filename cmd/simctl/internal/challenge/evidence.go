@@ -113,3 +113,22 @@ func whyOneHolder(r *run.Result) string {
 	}
 	return ""
 }
+
+// overwritten finds a follower that takes the log of a leader without a committed entry. That leader may never commit
+// in the entry's place, because a server that knows of the commit ends the run with a panic.
+func overwritten(r *run.Result) *run.Finding {
+	incomplete := violation(r, "raft.leader-completeness")
+	if incomplete == nil {
+		return nil
+	}
+	leader := r.Trace.At(incomplete.Seq).Node
+	for _, record := range changes(r, "raft.log.lastTerm", func(sim.Field) bool { return true }) {
+		if record.Seq > incomplete.Seq && record.Kind == sim.KindDeliver && record.Peer == leader && record.Node != leader {
+			found := *incomplete
+			found.At = record.At
+			found.Detail += ", and overwrites it on " + record.Node.String()
+			return &found
+		}
+	}
+	return nil
+}
