@@ -32,7 +32,7 @@
 // Code between fences is shown as it is.
 //
 // Contents: parse.go, markdown.go, facts.go, answers.go, text.go, images.go the file ·
-// session.go its runs · judge.go, truth.go, fields.go, experiment.go grading ·
+// session.go its runs · judge.go, truth.go, fields.go, experiment.go, evidence.go grading ·
 // show.go, steps.go, stretch.go, measure.go, exhibit.go what is shown · play.go, pager.go a lesson in a terminal ·
 // state.go what the student has done · catalogue.go the lessons of this project.
 //

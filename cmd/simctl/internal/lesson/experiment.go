@@ -19,9 +19,10 @@ import (
 
 // Outcome is what an experiment came to.
 type Outcome struct {
-	Broken, Of int          // runs
-	Headline   string       // of a single run that is broken
-	Run        *whatif.Path // nil if there were many
+	Broken, Of int    // runs
+	Headline   string // of a single run that is broken
+	Still      bool   // the lesson's first run violates the same property
+	Evidence
 }
 
 // String completes "With this change, …".
@@ -29,8 +30,10 @@ func (o Outcome) String() string {
 	switch {
 	case o.Run == nil:
 		return fmt.Sprintf("%d of %d runs violate the property", o.Broken, o.Of)
-	case o.Broken > 0:
+	case o.Broken > 0 && o.Still:
 		return "the property is still violated: " + o.Headline
+	case o.Broken > 0:
+		return "the property is violated: " + o.Headline
 	default:
 		return "the property holds"
 	}
@@ -127,6 +130,7 @@ func (s *Session) try(changes string) (o Outcome, err error) {
 	case err != nil:
 	case e.seeds == 0:
 		o, err = e.tryOnce()
+		o.Still = s.violatesFirst(e.about)
 	default:
 		o, err = s.trySeeds(e)
 	}
@@ -141,7 +145,7 @@ func (e experiment) tryOnce() (Outcome, error) {
 	if err != nil {
 		return Outcome{}, err
 	}
-	o := Outcome{Of: 1, Run: new(e.Path)}
+	o := Outcome{Of: 1, Evidence: e.evidence(run.Result)}
 	broken, err := e.breaks(run)
 	if broken {
 		o.Broken, o.Headline = 1, storyOf(run.Result, e.about).Headline

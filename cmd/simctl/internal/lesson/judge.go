@@ -8,15 +8,13 @@ import (
 	"strconv"
 	"strings"
 	"time"
-
-	"distsim/cmd/simctl/internal/whatif"
 )
 
 // Feedback is what the runs say about one answer.
 type Feedback struct {
-	Right bool         `json:"right"`
-	Text  string       `json:"text"`          // may be empty; of a wrong answer it does not quote the right one
-	Run   *whatif.Path `json:"run,omitempty"` // the single run that shows it
+	Right bool   `json:"right"`
+	Text  string `json:"text"` // may be empty; of a wrong answer it does not quote the right one
+	Evidence
 }
 
 // rightOne is the index of the right answer, or -1.
@@ -40,6 +38,7 @@ func (s *Session) judge(q *Question) ([]Feedback, error) {
 			return nil, fmt.Errorf("%q and %q are both right", q.Choices[first].Text, c.Text)
 		}
 		all[i].Text = strings.TrimSpace(all[i].Text + " " + c.Why)
+		all[i].Shared = s.shared(all[i].Evidence, q)
 	}
 	return all, nil
 }
@@ -47,7 +46,7 @@ func (s *Session) judge(q *Question) ([]Feedback, error) {
 // compare finds the answer that equals what the run says; after about, the one that is nearest to it.
 func (s *Session) compare(all []Feedback, q *Question) error {
 	truth, about := strings.CutPrefix(q.Truth, "about ")
-	says, run, err := s.ask(truth)
+	says, evidence, err := s.ask(truth)
 	if err != nil {
 		return err
 	}
@@ -63,7 +62,11 @@ func (s *Session) compare(all []Feedback, q *Question) error {
 	if right < 0 {
 		return fmt.Errorf("no answer is right; the result of the run is %s%s", says, dashHint(q))
 	}
-	all[right].Text, all[right].Run = "Result of the run: "+says+".", run
+	source := "run"
+	if evidence.Run == nil {
+		source = "runs"
+	}
+	all[right].Text, all[right].Evidence = "Result of the "+source+": "+says+".", evidence
 	return nil
 }
 
@@ -82,7 +85,7 @@ func (s *Session) experiments(all []Feedback, q *Question) error {
 		if err != nil {
 			return fmt.Errorf("%q: %w", c.Text, err)
 		}
-		all[i] = Feedback{Right: o.Broken == 0, Text: fmt.Sprintf("With this change, %v.", o), Run: o.Run}
+		all[i] = Feedback{Right: o.Broken == 0, Text: fmt.Sprintf("With this change, %v.", o), Evidence: o.Evidence}
 	}
 	if rightOne(all) < 0 {
 		return errors.New("no answer is right: the property is violated with each of them")

@@ -72,7 +72,7 @@ func (s *Session) other(words []string, steps string) (*Exhibit, error) {
 	if len(words) == 0 {
 		return nil, errors.New("want run SCENARIO")
 	}
-	b, run, err := s.single("scenario " + strings.Join(words, ", set "))
+	b, run, err := s.single(otherScenario(words))
 	if err != nil {
 		return nil, err
 	}

@@ -49,23 +49,22 @@ type told struct {
 	beliefs []story.Belief
 }
 
-// ask is what the first run says, or that with the changes behind "with", and which run that is; nil
-// if many were asked.
-func (s *Session) ask(question string) (says string, asked *whatif.Path, err error) {
+// ask is what the first run says, or that with the changes behind "with", and which run and instant that is.
+func (s *Session) ask(question string) (says string, asked Evidence, err error) {
 	question, changes, _ := strings.Cut(question, " with ")
 	word, rest, _ := strings.Cut(question, " ")
 	f := truths[word]
 	if f == nil {
-		return "", nil, fmt.Errorf("%q is not a query; use one of %s", word, strings.Join(slices.Sorted(maps.Keys(truths)), ", "))
+		return "", asked, fmt.Errorf("%q is not a query; use one of %s", word, strings.Join(slices.Sorted(maps.Keys(truths)), ", "))
 	}
 	e, run, err := s.single(changes)
 	if err != nil {
-		return "", nil, err
-	}
-	if word != "often" && word != "least" {
-		asked = new(e.Path)
+		return "", asked, err
 	}
 	x := run.Result
+	if word != "often" && word != "least" {
+		asked = e.evidenceFor(x, word, strings.TrimSpace(rest))
+	}
 	says, err = f(&told{s, changes, e.about, e.Branch, run, story.New(x.Trace, x.Servers, x.Clients).Beliefs()}, strings.TrimSpace(rest))
 	return says, asked, err
 }
