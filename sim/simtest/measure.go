@@ -99,7 +99,7 @@ func (c resolved) measurable(build func(w *sim.World)) timescale.Test {
 			c.addProbe(w)
 		},
 		Setup: c.Setup, Audit: c.Audit, Hang: c.Hang, Scripted: c.Script != nil, AllowNoSuccess: c.AllowNoSuccess,
-		OneOfMany: c.measured != nil && c.measured.ofInput,
+		OneOfMany: c.measured != nil && c.measured.ofInput, GivesUp: c.patience.note,
 	}
 	if c.Probe != nil {
 		test.Probed = &c.Faults

@@ -13,6 +13,8 @@ import (
 type resolved struct {
 	Config
 
+	patience *patience // nil unless the runs are for the page of simctl serve
+
 	guessesQuiet     bool // Quiet was zero
 	repeatsByDefault bool // Repeat was zero
 

@@ -20,6 +20,9 @@ func (r *runner) served(t testing.TB) bool {
 	if !this {
 		return asked
 	}
+	if remote.ServesPage() {
+		r.cfg.patience = &patience{}
+	}
 	connections := 1
 	if r.cfg.Parallel {
 		connections = runtime.GOMAXPROCS(0)
@@ -64,6 +67,7 @@ func (r *runner) answerOnce(t testing.TB, a attempt, opt run.Options) (result *r
 			tr.Find(checker.Result{Property: testProperty, Verdict: checker.Unknown, Detail: r.site.test + " was skipped, so nothing was checked"})
 		}
 		result = tr.shown()
+		r.cfg.patience.note(result)
 		if result != nil && opt.Witnesses != nil {
 			r.seekWitnesses(t, result, opt.Witnesses)
 		}

@@ -53,10 +53,12 @@ func StartWith(ctx context.Context, env []string, dir, pkg, test string) (*Host,
 	return launch(ctx, cmd, pkg, test)
 }
 
-// StartBinary is [Start] for a binary that go test -c has built of the package in the folder dir.
+// StartBinary is [Start] for a binary that go test -c has built of the package in the folder dir. Its runs are for
+// the page of simctl serve; see [ServesPage].
 func StartBinary(ctx context.Context, binary, dir, pkg, test string) (*Host, error) {
 	cmd := child.Command(context.Background(), dir, binary, "-test.paniconexit0", "-test.run", pattern(test))
 	cmd.OwnTemp = true
+	cmd.Env = append(cmd.Environ(), pageVariable+"=1")
 	return launch(ctx, cmd, pkg, test)
 }
 

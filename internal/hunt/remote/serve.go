@@ -21,6 +21,9 @@ func Serves(test string) (this, asked bool) {
 	return address != "" && os.Getenv(TestVariable) == test, address != ""
 }
 
+// ServesPage reports whether a user waits for each run of this process, at the page of simctl serve.
+func ServesPage() bool { return os.Getenv(pageVariable) != "" }
+
 // Decode reads a plan that came as YAML, and Run runs it: what a test does with a request.
 type (
 	Decode func(data []byte) (faults.Plan, error)

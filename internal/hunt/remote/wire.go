@@ -28,6 +28,9 @@ const (
 	TestVariable    = "SIM_SERVE_TEST"
 )
 
+// pageVariable is set if the test's runs are for the page of simctl serve.
+const pageVariable = "SIM_SERVE_PAGE"
+
 // version is that of the protocol. Every release has its own, because a reply has most types of a run,
 // and gob silently drops the fields that only one side knows.
 const version = self.Version

@@ -12,11 +12,7 @@ import (
 
 // innermost returns up to n of the program's own functions in the first stack of a dump, the innermost first.
 func innermost(dump string, n int) (functions []string) {
-	stack, _, _ := strings.Cut(dump, "\n\n")
-	if i := strings.LastIndex(stack, "\npanic("); i >= 0 { // above it is the code that recovers
-		stack = stack[i:]
-	}
-	lines := strings.Split(stack, "\n")
+	lines := framesOf(dump)
 	for i := 1; i < len(lines) && len(functions) < n; i++ {
 		place, isPlace := strings.CutPrefix(lines[i], "\t")
 		if !isPlace {
@@ -31,6 +27,29 @@ func innermost(dump string, n int) (functions []string) {
 		}
 	}
 	return functions
+}
+
+// Source is the innermost frame of a Go stack that belongs neither to Go nor to the simulator, as in
+// "register.server.Step (register_test.go:31)"; "" if there is none.
+func Source(dump string) string {
+	lines := framesOf(dump)
+	for i := 1; i < len(lines); i++ {
+		place, isPlace := strings.CutPrefix(lines[i], "\t")
+		if name := goFunction(lines[i-1], place); isPlace && name != "" && !onlyReports.MatchString(name) {
+			place, _, _ = strings.Cut(place, " +0x")
+			return name + " (" + path.Base(place) + ")"
+		}
+	}
+	return ""
+}
+
+// framesOf has the lines of the first stack of a dump, from its panic on.
+func framesOf(dump string) []string {
+	stack, _, _ := strings.Cut(dump, "\n\n")
+	if i := strings.LastIndex(stack, "\npanic("); i >= 0 { // above it is the code that recovers
+		stack = stack[i:]
+	}
+	return strings.Split(stack, "\n")
 }
 
 // parties names the innermost function of each goroutine or thread of a race or deadlock.

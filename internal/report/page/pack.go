@@ -175,7 +175,7 @@ func (d *document) verdicts(r *Run) {
 			d.Open = append(d.Open, p.Name)
 		default:
 			d.Findings = append(d.Findings, p.Finding.Seq)
-			for _, op := range p.Finding.Ops {
+			for _, op := range namedOperations(p.Finding, r.Result.Operations) {
 				d.Conflicts[p.Name] = append(d.Conflicts[p.Name], op.Invoked)
 			}
 		}
@@ -197,7 +197,9 @@ func (d *document) summaries(r *Run) {
 				s = d.draw(s, p.Finding.Ops)
 			}
 		}
-		d.Stories = append(d.Stories, summaryOf(s, r.Account))
+		told := summaryOf(s, r.Account)
+		told.addSource(r.Result)
+		d.Stories = append(d.Stories, told)
 	}
 }
 

@@ -12,7 +12,7 @@
 // Limits: a text of more than 1,000 characters is cut. A run of 205,514 records takes less than 1.5 MB.
 //
 // Contents: page.go the file · pack.go the run as data · columns.go how records are packed ·
-// steps.go the list of steps · fields.go the fields beside Views ·
+// steps.go the list of steps · named.go the operations and the line that a finding names · fields.go the fields beside Views ·
 // items.go timers, logs and leases · anomaly.go the transactions of a verdict as data ·
 // src/ the page itself, in TypeScript: main.ts first · dist/ what
 // `go run -C .ci/bundle .` makes of it.

@@ -101,7 +101,8 @@ func (b *builds) scenario(n int) (*scenarios.Scenario, error) {
 	return &scenarios.Scenario{Name: p.Scenario.Name, Elsewhere: elsewhere}, nil
 }
 
-// run closes a process that has ended, or in which a run that hangs keeps a processor busy.
+// run closes a process that has ended, or in which a run that hangs keeps a processor busy. It keeps the latter until
+// there is a run to show, because a new process would wait for Config.Hang again.
 func (b *builds) run(n int, plan faults.Plan, o run.Options) (*run.Result, error) {
 	b.running.Lock()
 	defer b.running.Unlock()
@@ -111,10 +112,10 @@ func (b *builds) run(n int, plan faults.Plan, o run.Options) (*run.Result, error
 	}
 	r, err := p.Scenario.Elsewhere(plan, o)
 	hang := handlerHang(r)
-	if hang != nil || errors.Is(err, remote.ErrLost) {
+	if hang != nil && o.Records || errors.Is(err, remote.ErrLost) {
 		b.take(n).Env.Close()
 	}
-	if hang != nil && len(r.Trace.Records()) == 0 { // there is no run to show
+	if hang != nil && o.Records && len(r.Trace.Records()) == 0 { // there is no run to show
 		return nil, fmt.Errorf("the test hangs: %s\n%s", hang.Detail, hang.Stack)
 	}
 	return r, err

@@ -158,6 +158,38 @@ func TestServeOwnTest(t *testing.T) {
 	p.serve("split-brain", "--set", "clients=2").runs("crash n5 at 1s", `"clients":"2"`)
 }
 
+// breakWith replaces the register's log.Sync(), and returns its place. The test then waits 1 s for a step, and notes each of its starts.
+func (p project) breakWith(statement string) (place string) {
+	source := strings.NewReplacer("log.Sync()", statement, `"testing"`, `"os"; "testing"`,
+		"cfg.Judge =", `cfg.Hang = time.Second; os.MkdirTemp(".", "start"); cfg.Judge =`).Replace(p.register)
+	p.write("register_test.go", source)
+	before, _, _ := strings.Cut(source, statement)
+	return fmt.Sprintf("register.server.Step (register_test.go:%d)", strings.Count(before, "\n")+1)
+}
+
+const endlessLoop = "for op.Value == 1 { time.Sleep(time.Hour) }"
+
+func TestServeAHangAPanicAndAnExit(t *testing.T) {
+	testlevel.Costly(t)
+	p := newProject(t)
+	s := p.serve("--test", "example.com/register.TestRegister")
+	place := p.breakWith(endlessLoop)
+	s.answers(s.request("rebuild"), `"value":2`)
+	s.runs("quiet;build 2", "The hang is in "+place)
+	s.runs("quiet;build 2", "no progress for 200ms") // only the first run waits for all of Config.Hang
+	if starts, _ := filepath.Glob("start*"); len(starts) != 1 {
+		t.Errorf("the test has started %d times, and each start waits for Config.Hang; want 1", len(starts))
+	}
+	s.answers(s.request("why", "quiet", "build 2"), "does not return")
+
+	place = p.breakWith("_ = 1 / (op.Value - 1)")
+	s.answers(s.request("rebuild"), `"value":3`)
+	s.runs("quiet;build 3", "The panic is in "+place)
+
+	p.breakWith("os.Exit(3)")
+	s.answers(s.request("rebuild"), `the test ended in the middle of a run:\n  exit status 3`)
+}
+
 // Each move makes the deadline come before the ping.
 func movesOnTimersAndMessages(s ownServer) {
 	s.runs("quiet", passes)

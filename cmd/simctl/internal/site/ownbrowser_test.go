@@ -3,6 +3,7 @@ package site_test
 import (
 	"os/exec"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -32,11 +33,36 @@ func TestSweepOwnTestInTheBrowser(t *testing.T) {
 				s.Errorf("the page opens on the run %s, want the plan's %s", s.hash(), hash)
 			}
 			s.sees(".steps .tested", "the fault (!) is enough")
-			s.sees(".steps .other", "all steps")
+			listsAllSteps(s)
+			findsTheCause(s, string(out))
 			losesAWrite(s)
 			mistypesTheFix(s, p)
 			fixesTheRegister(s, p)
 		})
+	}
+	loopsForEver(student{visitor: v}, p)
+}
+
+// findsTheCause expects the rows that the test has printed.
+func findsTheCause(s student, printed string) {
+	s.presses(".pane button", "Find the cause")
+	s.sees(".causes", "Tested:")
+	rows := regexp.MustCompile(`[!✗ ] \d+ +\d\.\d+s  \w+ \S+`)
+	got, want := rows.FindAllString(s.eval(`document.querySelector('.causes').textContent`), -1), rows.FindAllString(printed, -1)
+	if len(want) == 0 || !slices.Equal(got, want) {
+		s.Errorf("the page's outline has %q, want the terminal's %q", got, want)
+	}
+}
+
+func loopsForEver(s student, p project) {
+	place := p.breakWith(endlessLoop)
+	s.presses("header button", "Rebuild and compare")
+	browsertest.Eventually(s.T, s.tab, "!document.querySelector('.status').checkVisibility()")
+	s.sees(".source", "The hang is in "+place)
+	s.sees(".status", "PASS → FAIL")
+	s.sees(".steps", place)
+	if s.eval(`document.querySelectorAll('.conflict').length`) != "0" {
+		s.Error("an operation is blamed for the hang")
 	}
 }
 
@@ -59,6 +85,9 @@ func TestSweepMovesNameTheNodesOfAServedPlan(t *testing.T) {
 func losesAWrite(s student) {
 	s.presses("header button", "Quiet cluster")
 	s.sees(".status", "PASS")
+	if at := s.eval(`Number(document.querySelector('[aria-label="cursor in seconds"]').value)`); at != "0" {
+		s.Errorf("the quiet cluster opens at %s s, want its beginning", at)
+	}
 	s.advancesUntil(".operations", "write(1) → ok")
 	s.acts("n1", "Crash")
 	s.shows(".status", "nothing was read or written after the crash")

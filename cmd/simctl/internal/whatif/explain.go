@@ -5,7 +5,10 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/explain/causes"
+	"distsim/internal/explain/outline"
+	"distsim/internal/report/shrunk"
 	"distsim/internal/report/triage"
+	"distsim/internal/run"
 	"distsim/internal/shrink/reduce"
 	"distsim/scenarios"
 )
@@ -30,6 +33,32 @@ func (b *Branch) Explain(property string) (*causes.Explanation, error) {
 	}
 	f.Why.Account = nil // a lesson shows the few events that its questions are about
 	return f.Why, nil
+}
+
+// Outline is the text that simctl explain begins with for the plan of the run, in lines of at most width characters.
+// Like that command, it shrinks the plan unless it is a shrunk one.
+func (b *Branch) Outline(property string, width int) (string, error) {
+	whole, err := b.Run()
+	if err != nil {
+		return "", err
+	}
+	subject, r := b.Scenario.Subject(), whole.Result
+	if i := slices.IndexFunc(r.Findings, func(f run.Finding) bool { return f.Property == run.HangProperty }); i >= 0 {
+		subject.Run = nil // each rerun would hang
+		told := outline.Of(subject, r, run.HangProperty, outline.Options{})
+		if told == nil {
+			return "", reduce.ErrHangs
+		}
+		return outline.Text(told, &r.Findings[i], width), nil
+	}
+	f, err := triage.Run(subject, r, triage.Options{
+		Property: property, Minimize: true, Search: reduce.Options{KeepShrunk: len(b.Path.Changes) == 0},
+		Explain: true, TextOnly: true, ExplainBudget: shrunk.ExplainBudget(0),
+	})
+	if err != nil {
+		return "", err
+	}
+	return f.Why.Outline(width), nil
 }
 
 // sameDurations shrinks every parameter but the durations.

@@ -184,6 +184,9 @@ type Test struct {
 	Setup func() sim.Node // may be nil
 	Hang  time.Duration
 
+	// GivesUp is asked after each run of handlers. If it says yes, no further run is made. It may be nil.
+	GivesUp func(*run.Result) bool
+
 	// These may be nil.
 	Audit func() sim.Node
 	Judge func(w *sim.World) func() ([]checker.Result, error)
@@ -213,7 +216,7 @@ func Measure(test Test, idle *Idle) (_ Scale, control Control) {
 	switch r, err := first.Run(noFaults(), run.Options{MaxRecords: 50_000, Hang: hang}); {
 	case err == errGuests || err == nil && r.Guests.Any():
 		return measureGuests(test)
-	case err != nil:
+	case err != nil || test.GivesUp != nil && test.GivesUp(r):
 		return Default, control
 	}
 	s := Default
@@ -246,6 +249,9 @@ func Measure(test Test, idle *Idle) (_ Scale, control Control) {
 		idle.Known = idle.Known || r.Verdict().Broken() // if that was after the clients, only a seed that goes on shows it
 	}
 	s.Chaos = s.faultPhase(busy)
+	if err == nil && test.GivesUp != nil && test.GivesUp(r) {
+		return s, control
+	}
 	return s.withWorkload(test, r), control
 }
 

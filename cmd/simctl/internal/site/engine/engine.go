@@ -16,8 +16,12 @@ import (
 	"distsim/cmd/simctl/internal/challenge"
 	"distsim/cmd/simctl/internal/lesson"
 	"distsim/cmd/simctl/internal/whatif"
+	"distsim/internal/explain/outline"
 	"distsim/scenarios"
 )
+
+// narrowest is how many characters a line of an outline has at least.
+const narrowest = 40
 
 // Engine answers one request at a time.
 type Engine struct {
@@ -41,6 +45,7 @@ type request struct {
 	Beside    *whatif.Path `json:"beside"`    // run: the one to compare it with
 	Record    uint64       `json:"record"`    // name
 	Property  string       `json:"property"`  // why
+	Width     int          `json:"width"`     // why: of a line, in characters
 	File      string       `json:"file"`      // item: the name of the lesson
 	Text      string       `json:"text"`      // item: the lesson; state: a file of progress
 	Challenge string       `json:"challenge"` // attempt
@@ -79,7 +84,7 @@ func (e *Engine) dispatch(message []byte) (any, error) {
 		if err != nil {
 			return nil, err
 		}
-		return b.Explain(r.Property)
+		return b.Outline(r.Property, min(max(r.Width, narrowest), outline.Width))
 	case "item":
 		return e.item(r.File, r.Text, r.Item)
 	case "state":

@@ -17,6 +17,7 @@ const mostAttempts = 1000
 
 // hands is what the page needs to offer moves in a run.
 type hands struct {
+	FromNS   sim.Time          `json:"from_ns"`  // the beginning of the fault phase
 	UntilNS  sim.Time          `json:"until_ns"` // the end of the fault phase
 	Requests string            `json:"requests"` // listed, generated or none
 	Outside  map[string]string `json:"outside"`  // by move: why it is outside the fault model
@@ -36,7 +37,8 @@ func (e *Engine) hands(p whatif.Path) (*hands, error) {
 	if err != nil {
 		return nil, err
 	}
-	h := &hands{UntilNS: moves.FaultPhase(run.Result).To, Requests: "none", Outside: map[string]string{}}
+	phase := moves.FaultPhase(run.Result)
+	h := &hands{FromNS: phase.From, UntilNS: phase.To, Requests: "none", Outside: map[string]string{}}
 	for _, id := range slices.Concat(run.Result.Servers, guesttrace.Involved(run.Result.Trace, run.Result.Clients)) {
 		h.Nodes = append(h.Nodes, id.String())
 	}

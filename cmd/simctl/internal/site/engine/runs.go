@@ -33,6 +33,7 @@ type outcome struct {
 	Faults   []fault           `json:"faults"`
 	Notes    []string          `json:"notes"`              // why the verdict may prove less than it seems to
 	Untested []string          `json:"untested,omitempty"` // properties that no operation could have violated
+	Source   string            `json:"source,omitempty"`   // the line of a panic or a hang, as a sentence
 	Hands    *hands            `json:"hands"`
 	PartsNS  *sim.Time         `json:"parts_ns,omitempty"` // from the run beside it; nil: never
 }
@@ -148,6 +149,11 @@ func describe(shown page.Run) (*outcome, error) {
 	for _, p := range r.Properties {
 		if p.Vacuous {
 			o.Untested = append(o.Untested, p.Name)
+		}
+	}
+	for i := range r.Findings {
+		if place := page.Source(r, &r.Findings[i]); place != "" && o.Source == "" {
+			o.Source = fmt.Sprintf("The %s is in %s.", r.Findings[i].Property, place)
 		}
 	}
 	if r.OutsideModel != nil {

@@ -21,7 +21,8 @@ export interface Outcome {
   faults: { text: string; at: string; for: string }[];
   notes: string[];
   untested?: string[]; // properties that no operation could have violated
-  hands: { until_ns: number; requests: "listed" | "generated" | "none"; outside: Record<string, string>; nodes: string[] };
+  source?: string; // the line of a panic or a hang, as a sentence
+  hands: { from_ns: number; until_ns: number; requests: "listed" | "generated" | "none"; outside: Record<string, string>; nodes: string[] };
   parts_ns?: number;
 }
 
@@ -36,6 +37,9 @@ export interface Feedback {
   right: boolean;
   text: string;
   run?: Path;
+  shared?: number; // how many of its changes make a run that the lesson has shown; undefined: it has shown none
+  about?: string; // the property
+  at_ns?: number; // the instant that the question is about
 }
 
 export interface Exhibit {

@@ -72,8 +72,20 @@ function table(t: Table): HTMLElement {
     ...t.rows.map((r) => h("tr", {}, ...r.cells.map((text) => h("td", {}, text)), r.of > 0 && share(r.broken, r.of)))));
 }
 
+// outline is the text of simctl explain.
+export function outline(text: string): HTMLElement[] {
+  const remark = "As simctl explain prints it: the shrunk counterexample, which may have other times, fewer nodes and fewer operations. ! marks a needed fault.";
+  return [h("pre", { class: "causes" }, text), h("p", { class: "soft" }, remark)];
+}
+
+// columnsOf is about how many characters fit into a line of an outline in an element.
+export function columnsOf(element: HTMLElement): number {
+  const [padding, character] = [32, 8]; // px
+  return Math.floor((element.clientWidth - padding) / character);
+}
+
 // causes is an explanation, with what each step's absence does to the property.
-export function causes(why: Why): HTMLElement {
+function causes(why: Why): HTMLElement {
   const rows = why.steps.map((step) => {
     const without: Record<string, string> = { holds: "yes", later: "no, but it fails later without it", several: `1 of ${step.alike} of this kind`, irrelevant: "no" };
     return h("tr", { class: step.impossible && "wrong" }, h("td", {}, seconds(step.at_ns / 1000, 1e5)),

@@ -39,6 +39,23 @@ export function modelWarning({ outcome }: Shown): HTMLElement | false {
   return outcome.verdict !== "holds" && note !== undefined && h("details", { class: "outside" }, h("summary", {}, "⚠ outside the fault model"), note);
 }
 
+// sourceLine says where the code has panicked or hangs.
+export function sourceLine({ outcome }: Shown): HTMLElement | false {
+  return outcome.source !== undefined && h("p", { class: "source wrong" }, outcome.source);
+}
+
+// withdraw hides the verdicts of a page until the returned function is called. The next run may hang, and so take long.
+export function withdraw(page: HTMLElement, rebuild: boolean): () => void {
+  const old = page.firstElementChild;
+  const note = h("p", { class: "waiting" }, "Building and running the new code. An endless loop is reported after Config.Hang.");
+  old?.classList.add(rebuild ? "rebuilding" : "pending");
+  if (rebuild) page.append(note);
+  return () => {
+    old?.classList.remove("rebuilding", "pending");
+    note.remove();
+  };
+}
+
 // buildNote says what a comparison of two builds shows.
 export function buildNote({ outcome }: Shown): string {
   if (outcome.parts_ns === undefined) return "Both builds give the same events. If you expected a difference, save your edit and rebuild.";

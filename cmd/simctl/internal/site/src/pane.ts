@@ -8,8 +8,8 @@ import { stage } from "../../../../../internal/report/page/src/stage";
 import { verdict } from "../../../../../internal/report/page/src/header";
 import { type Tracks } from "../../../../../internal/report/page/src/tracks";
 import { type View } from "../../../../../internal/report/page/src/view";
-import { type Engine, type Outcome, type Path, type Why } from "./engine";
-import { causes } from "./exhibit";
+import { type Engine, type Outcome, type Path } from "./engine";
+import { columnsOf, outline } from "./exhibit";
 import { button, insist } from "./widgets";
 
 export interface Shown {
@@ -63,7 +63,7 @@ function footer(run: Shown, engine: Engine): HTMLElement {
   const why = h("div");
   const explain = async () => {
     why.replaceChildren();
-    why.replaceChildren(causes(await insist(why, () => engine.ask<Why>({ op: "why", path, property: view.story?.property }))));
+    why.replaceChildren(...outline(await insist(why, () => engine.ask<string>({ op: "why", path, property: view.story?.property, width: columnsOf(why) }))));
   };
   return h("div", {}, h("p", { class: "line soft" }, Boolean(view.story?.property) && button("Find the cause", explain),
     savePlan(run), `trace hash ${outcome.hash}`), why);

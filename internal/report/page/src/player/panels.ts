@@ -78,18 +78,12 @@ export function leasePanels(model: Model): Panel[] {
   return model.having(isLease).length > 0 ? [{ name: "leases", title: "Leases", key: `time left by each node's ${clock} clock`, draw }] : [];
 }
 
-// operationPanels shows the latest operations. From a violation on, those that conflict stay, and are marked.
+// operationPanels shows the latest operations. From a violation on, those that its finding names stay, and are marked.
 export function operationPanels(model: Model): Panel[] {
   const { view, run } = model;
   const invoked = run.operations.map((op) => op.begun);
-  const conflicting = () => {
-    const named = run.doc.conflicts?.[view.story?.property ?? ""];
-    const told = view.story?.steps.map((step) => step.record) ?? [];
-    const all = run.operations.filter((op) => op.begun <= view.record && (named ? named.includes(op.begun) : told.includes(op.ended || op.begun)));
-    const values = view.story?.steps.find((step) => step.impossible)?.text.match(/"[^"]+"/g) ?? [];
-    const quoted = all.filter((op) => values.some((value) => op.heard.includes(value))); // of several writes, the lost one
-    return named || quoted.length === 0 ? all : quoted;
-  };
+  const byInvocation = new Map(run.operations.map((op) => [op.begun, op]));
+  const named = () => (run.doc.conflicts?.[view.story?.property ?? ""] ?? []).flatMap((begun) => (begun <= view.record && byInvocation.get(begun)) || []);
   const row = (op: Operation, conflicts: boolean) => {
     const done = op.ended > 0 && op.ended <= view.record;
     const text = (done ? op.heard.replace(" -> ", " → ") : op.asked + " … no response yet").replace(/^\S+ /, "");
@@ -98,11 +92,13 @@ export function operationPanels(model: Model): Panel[] {
   };
   const draw = () => {
     const count = after(invoked, view.record);
-    const conflicts = model.violated() ? conflicting().slice(-2 * listedOperations) : [];
+    const all = model.violated() ? named() : [];
+    const conflicts = all.slice(0, 2 * listedOperations); // the culprit is the first
+    const more = all.length > conflicts.length ? `, with ${all.length - conflicts.length} more` : "";
     const latest = run.operations.slice(Math.max(0, count - listedOperations), count).reverse();
     const shown = [...new Set([...conflicts, ...latest])].slice(0, Math.max(listedOperations, conflicts.length + 1));
-    const rows = shown.sort((a, b) => a.begun - b.begun).map((op) => row(op, conflicts.includes(op)));
-    return conflicts.length > 0 ? [...rows, h("b", { class: "wrong" }, `✗ violates ${view.story?.property}`)] : rows;
+    const rows = shown.sort((a, b) => a.begun - b.begun).map((op) => row(op, all.includes(op)));
+    return conflicts.length > 0 ? [...rows, h("b", { class: "wrong" }, `✗ violates ${view.story?.property}${more}`)] : rows;
   };
   return invoked.length > 0 ? [{ name: "operations", title: "Client operations", key: "the latest ones", draw }] : [];
 }
