@@ -267,6 +267,7 @@ func listsAllSteps(s student) {
 	s.clicks(".steps .other", "all steps")
 	s.clicks(".steps li:nth-child(3) button", "")
 	s.opensAlikeElsewhere()
+	s.clicks(".steps .other", "outline")
 }
 
 func buttonIsLegibleInTheDark(s student) {
