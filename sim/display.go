@@ -61,6 +61,7 @@ func (d *Display) Countdown(name string, until time.Duration) {
 }
 
 // Value shows a value on the node, such as a key of its store.
+// The value named "node" says what the node is, such as "file server", and goes beside its name.
 func (d *Display) Value(name string, value any) {
 	d.add(display.Value, name, 0, display.Item{Text: displayText(value)})
 }

@@ -41,7 +41,12 @@ var statusNames = [...]string{"none", "done", "refused", "in doubt"}
 func (s Status) String() string { return statusNames[s] }
 
 // Summary describes the request in a transcript.
-func (m *Request) Summary() string { return fmt.Sprintf("#%d %v in term %d", m.N, m.Op, m.Term) }
+func (m *Request) Summary() string {
+	if m.Term == 0 { // the client knows none, and some stores have none
+		return fmt.Sprintf("#%d %v", m.N, m.Op)
+	}
+	return fmt.Sprintf("#%d %v in term %d", m.N, m.Op, m.Term)
+}
 
 // Summary describes the answer in a transcript.
 func (m *Reply) Summary() string {

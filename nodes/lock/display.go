@@ -10,6 +10,7 @@ import (
 
 // Display shows the leases of the locks in the player. Only the leader times them.
 func (s *Server) Display(d *sim.Display) {
+	d.Value("node", "lock service")
 	if s.raft == nil {
 		return
 	}

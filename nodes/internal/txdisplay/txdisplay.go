@@ -4,6 +4,7 @@ package txdisplay
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"distsim/nodes/twopc/bank"
 	"distsim/nodes/twopc/invariant"
@@ -25,15 +26,18 @@ func Coordinator(d *sim.Display, changes []invariant.Change) {
 	}
 }
 
-// Participant shows the recent transactions, and all that hold locks. It has voted no on those of refused.
+// Participant shows the recent transactions, all that hold locks, and the locked accounts. It has voted no on those of refused.
 // blocks says whether a yes leaves it unable to decide by itself.
 func Participant(d *sim.Display, changes []invariant.Change, held []bank.Lock, refused []bank.Tx, blocks bool) {
 	all := latest(changes)
+	var accounts []string
 	for _, lock := range held {
+		accounts = append(accounts, lock.Account)
 		if !slices.Contains(all, lock.Tx) {
 			all = append(all, lock.Tx)
 		}
 	}
+	d.Value("locks", strings.Join(accounts, " "))
 	for _, tx := range all {
 		p := progressOf(tx, changes)
 		vote := ""

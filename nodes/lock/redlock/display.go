@@ -4,6 +4,7 @@ import "distsim/sim"
 
 // Display shows the keys as leases in the player.
 func (n *Node) Display(d *sim.Display) {
+	d.Value("node", "lock server")
 	for _, e := range n.keys {
 		d.Lease(e.name, e.state.Owner.Client, 0, e.state.Ends)
 	}

@@ -2,14 +2,14 @@ package resource
 
 import "distsim/sim"
 
-// Display shows the latest accepted write in the player, with its token and the highest one of its lock.
+// Display shows in the player whose write was accepted last, with its token and the highest one of its lock.
 func (s *Server) Display(d *sim.Display) {
+	d.Value("node", "file server")
 	if len(s.accepted) == 0 {
 		return
 	}
 	last := s.accepted[len(s.accepted)-1]
-	v := s.values[last.Lock]
-	d.Value(last.Lock, v.text)
-	d.Value("token", last.Token)
-	d.Value("highest", v.highest.Token)
+	d.Value("last writer", last.By.String())
+	d.Value("last token", last.Token)
+	d.Value("highest token", s.values[last.Lock].highest.Token)
 }

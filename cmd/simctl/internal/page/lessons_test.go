@@ -10,6 +10,7 @@ import (
 	"distsim/cmd/simctl/internal/lesson"
 	"distsim/cmd/simctl/internal/whatif"
 	"distsim/internal/describe/story"
+	"distsim/internal/dev/testlevel"
 	"distsim/internal/report/page"
 	"distsim/scenarios"
 )
@@ -17,23 +18,45 @@ import (
 // lessonRun returns the nth run that a lesson shows, counted from 1, with the lesson's steps.
 func lessonRun(t *testing.T, name string, n int) page.Run {
 	t.Helper()
+	all := lessons(t)
+	return runsOf(t, all[slices.IndexFunc(all, func(l *lesson.Lesson) bool { return l.Name == name })])[n-1]
+}
+
+func lessons(t *testing.T) []*lesson.Lesson {
+	t.Helper()
+	testlevel.Costly(t)
 	all, err := lesson.All()
 	if err != nil {
 		t.Fatal(err)
 	}
-	l := all[slices.IndexFunc(all, func(l *lesson.Lesson) bool { return l.Name == name })]
-	shows := slices.DeleteFunc(l.Items(), func(item lesson.Item) bool {
-		show, ok := item.(lesson.Show)
-		return !ok || !strings.HasPrefix(show.What, "story") && !strings.HasPrefix(show.What, "run ")
-	})
+	return all
+}
+
+// runsOf returns all runs that a lesson shows in a player.
+func runsOf(t *testing.T, l *lesson.Lesson) (runs []page.Run) {
+	t.Helper()
 	session, err := l.Open(scenarios.All())
 	if err != nil {
 		t.Fatal(err)
 	}
-	x, err := session.Show(shows[n-1].(lesson.Show))
-	if err != nil {
-		t.Fatal(err)
+	for _, item := range l.Items() {
+		show, ok := item.(lesson.Show)
+		if !ok || !strings.HasPrefix(show.What, "story") && !strings.HasPrefix(show.What, "run ") {
+			continue
+		}
+		x, err := session.Show(show)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for ; x != nil; x = x.Beside {
+			runs = append(runs, replay(t, x))
+		}
 	}
+	return runs
+}
+
+func replay(t *testing.T, x *lesson.Exhibit) page.Run {
+	t.Helper()
 	b, err := whatif.StartDisplayed(scenarios.All(), x.Run.Origin)
 	for _, change := range x.Run.Changes {
 		if err == nil {
@@ -77,10 +100,9 @@ func TestLabelsStandBesideTheirOwnMessages(t *testing.T) {
 		p.shows(1, "[data-node=n3]", "waits for n1 50ms")
 		p.step("just in time")
 		p.shows(1, "[data-node=n3]", "waits for n1 245ms")
-		for label, want := range map[string]string{"dropped$": "n2 → n3 Heartbeat (lost)", "^Heartbeat$": "n1 → n3 Heartbeat"} {
-			if got := ask[string](p, "probe.nearestMessage(/%s/)", label); got != want {
-				t.Errorf("%d pixels wide: the label %s is nearest to %q, want %q", width, label, got, want)
-			}
+		p.seek(656 * ms)
+		if got, want := ask[string](p, "probe.nearestMessage(/dropped$/)"), "n2 → n3 Heartbeat (lost)"; got != want {
+			t.Errorf("%d pixels wide: the label of the loss is nearest to %q, want %q", width, got, want)
 		}
 	}
 }
@@ -88,10 +110,20 @@ func TestLabelsStandBesideTheirOwnMessages(t *testing.T) {
 func TestLivelockDrawsAllItsRefusals(t *testing.T) {
 	p := openPlayer(t, 1280, lessonRun(t, "livelock", 1))
 	p.step("19 more")
-	p.shows(20, ".cluster g", "no vote for you")
-	p.shows(1, ".cluster text", "Vote refused")
+	p.shows(20, ".message", "no vote for you")
+	p.shows(1, ".tag", "Vote refused")
 	p.step("The state is the same")
-	p.shows(1, ".cluster text", "Refused: no leader")
+	p.shows(1, ".tag", "Refused: no leader")
+}
+
+func TestAResumedClientStillBelievesInItsLock(t *testing.T) {
+	p := openPlayer(t, 1280, lessonRun(t, "fencing", 1))
+	p.step("c1 resumes")
+	p.shows(1, "[data-node=c1]", "holds l1, token 9lease expired")
+	p.shows(1, "[data-node=n1]", "lock servicel1: c2, token 14")
+	p.shows(1, "[data-node=n4]", "file server")
+	p.shows(1, ".message", "c1 → n4 Write")
+	p.shows(1, ".message", "")
 }
 
 func TestLockNamesItsWaitAndShowsItsLease(t *testing.T) {

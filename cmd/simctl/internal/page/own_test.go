@@ -80,10 +80,10 @@ func TestPlayerNeedsNoCode(t *testing.T) {
 	p := openPlayer(t, 1280, ownRun(t, func() sim.Node { return &plainGrantor{} }))
 	p.seek(1005 * ms)
 	p.shows(1, ".message", "c1 → n1 acquire")
-	p.shows(0, ".countdown", "expiry")
+	p.shows(0, ".timer", "expiry")
 	p.seek(1110 * ms)
 	p.shows(1, ".tile", "token=2")
-	p.shows(1, ".countdown", "expiry 700ms")
+	p.shows(1, ".timer", "expiry 700ms")
 	p.seek(3011 * ms)
 	p.shows(1, ".lost", "acquire (receiver down)")
 }
@@ -95,7 +95,7 @@ func TestPlayerDrawsALogAndALease(t *testing.T) {
 	p.shows(1, ".entry", "T1 ✓c1")
 	p.shows(1, ".entry", "T2c1")
 	p.shows(1, ".clock", "1.500 · 100% fast")
-	p.shows(1, ".tile .countdown", "expiry 410ms") // a timer ignores the step
+	p.shows(1, ".tile .timer", "expiry 410ms") // a timer ignores the step
 	p.shows(1, ".leases", "c1 holds printer, token 2 310ms")
 }
 

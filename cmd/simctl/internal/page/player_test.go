@@ -142,7 +142,7 @@ func TestPlayerShowsALeaseThatExpires(t *testing.T) {
 func TestPlayerControls(t *testing.T) {
 	p := openPlayer(t, 1280, page.Run{Result: recorded(t, "livelock")})
 	p.seek(200 * ms)
-	p.shows(5, ".tile .countdown", "election 100ms")
+	p.shows(5, ".tile .timer", "election 100ms")
 	p.press("next change")
 	p.isAt(0.3)
 	p.shows(2, ".elections li", "1 vote eachno leader")

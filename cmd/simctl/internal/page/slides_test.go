@@ -63,14 +63,15 @@ func TestSlides(t *testing.T) {
 	}
 	browsertest.Do(t, p.tab, chromedp.Click(chromedp.CSS(".presenting button")))
 	browsertest.Eventually(t, p.tab, `!document.querySelector('.presenting') && !document.fullscreenElement`)
-	p.shows(1, ".steps [aria-current=true]", "violation") // the keys have not reached the page
+	p.shows(1, ".steps [aria-current=true]", "The network splits") // the page has followed the slides
+	browsertest.Do(t, p.tab, chromedp.Click(chromedp.CSS(".steps .bad")))
 	savedFiles(p)
 
 	for _, nodes := range []string{"9", "15"} {
 		params := []faults.Param{{Name: "nodes", Value: nodes}, {Name: "ops", Value: "20"}}
 		p = openPlayer(t, 1280, page.Run{Result: recorded(t, "split-brain", params...)})
 		p.present()
-		p.shows(1, ".slide .role", "n"+nodes)
+		p.shows(1, ".slide .head", "n"+nodes)
 		p.readable()
 	}
 }
@@ -80,10 +81,20 @@ func TestSlideOfOneHeartbeat(t *testing.T) {
 	p := openPlayer(t, 1280, lessonRun(t, "split-brain", 3))
 	p.step("just in time")
 	p.present()
-	p.shows(2, ".slide title", "Heartbeat")
-	p.shows(1, ".slide .cluster > text", "dropped")
+	p.shows(1, ".slide title", "Heartbeat")
 	p.shows(4, ".slide .says", "waits for n1 245ms")
 	p.readable()
+}
+
+// Between steps a file has the messages that the screen has.
+func TestSavedSnapshotHasItsLostHeartbeats(t *testing.T) {
+	p := openPlayer(t, 1280, lessonRun(t, "split-brain", 3))
+	p.seek(553 * ms)
+	ask[chromedp.Void](p, "%s", catchDownloads)
+	want := ask[int](p, "probe.all('.message.lost').length")
+	if got := bytes.Count(p.save("step as SVG", 1)[0].Data, []byte(`class="message lost"`)); got != want || want == 0 {
+		t.Errorf("the file has %d lost messages, and the screen %d", got, want)
+	}
 }
 
 func TestSavedSVGKeepsMarkupAsText(t *testing.T) {

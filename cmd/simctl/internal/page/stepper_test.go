@@ -82,13 +82,16 @@ func TestThePictureEqualsTheStepper(t *testing.T) {
 				instants = append(instants, record.At)
 			}
 			nodes := askAt[[]drawnNode](p, instants, "probe.nodes()")
-			messages := askAt[[]uint64](p, instants, "probe.all('.message:not(.lost)').map(e => Number(e.dataset.record))")
+			messages := askAt[[]uint64](p, instants, "probe.all('.diagram')[0] ? null : probe.all('.message:not(.lost)').map(e => Number(e.dataset.record))")
 			hasLog := slices.ContainsFunc(slices.Concat(nodes...), func(n drawnNode) bool { return len(n.Entries) > 0 })
 			if !hasLog && (name == "raft" || name == "figure-8") {
 				t.Error("no log is drawn")
 			}
 			for i, record := range samples {
 				do("to #%d", record.Seq)
+				if messages[i] == nil { // a step of the summary has a diagram, and no snapshot
+					continue
+				}
 				for _, n := range nodes[i] {
 					printed := do("show %s", n.Name)
 					if differences := slices.Concat(n.compare(printed), n.compareLog()); len(differences) > 0 {

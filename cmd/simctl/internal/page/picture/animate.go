@@ -12,20 +12,19 @@ import (
 	"github.com/chromedp/chromedp"
 )
 
-// Each step of the summary is approached in some frames, and then held. Delays are in hundredths of a second.
+// Each step of the summary is approached in some frames, and then its diagram is held. Delays are in hundredths of a second.
 const (
-	framesPerStep = 12
-	framesAfter   = 4      // of those, so that its messages are on their way
+	framesPerStep = 8
 	frameSeconds  = 0.0008 // of the run
 	frameDelay    = 9
-	stepDelay     = 200
+	stepDelay     = 250
 )
 
 // prepare leaves only the player's picture on the page, and returns the times of the summary's steps in seconds.
 const prepare = `{
 	window.cursor = document.querySelector('[aria-label="cursor in seconds"]');
 	for (const e of document.querySelectorAll('main > :not(.player), .controls, .steps > small, .fields')) e.hidden = true;
-	[...document.querySelectorAll('.steps button')].map(step => { step.click(); return Number(cursor.value) });
+	[...document.querySelectorAll('.steps li button')].map(step => { step.click(); return Number(cursor.value) });
 }`
 
 // animate records the player of the open page.
@@ -37,14 +36,16 @@ func animate(tab context.Context, file string) error {
 	var frames []image.Image
 	var delays []int
 	shown := -1.0
-	for _, step := range steps {
-		for before := framesPerStep; before >= 0; before-- {
-			at := step + float64(framesAfter-before)*frameSeconds
-			if at <= shown {
-				continue
+	for i, step := range steps {
+		var moves []string
+		for before := framesPerStep; before > 0; before-- {
+			if at := step - float64(before)*frameSeconds; at > shown {
+				moves = append(moves, fmt.Sprintf(`cursor.value = %f; cursor.dispatchEvent(new Event('change'))`, at))
 			}
-			shown = at
-			frame, err := capture(tab, at)
+		}
+		shown = step
+		for _, move := range append(moves, fmt.Sprintf(`document.querySelectorAll('.steps li button')[%d].click()`, i)) {
+			frame, err := capture(tab, move)
 			if err != nil {
 				return err
 			}
@@ -64,9 +65,9 @@ func animate(tab context.Context, file string) error {
 	return os.WriteFile(file, data, 0o644)
 }
 
-func capture(tab context.Context, seconds float64) (image.Image, error) {
-	seek := fmt.Sprintf(`cursor.value = %f; cursor.dispatchEvent(new Event('change'))`, seconds)
-	if err := chromedp.Do(tab, chromedp.Evaluate[chromedp.Void](seek)); err != nil {
+// capture runs a script that moves the cursor, and takes a screenshot.
+func capture(tab context.Context, move string) (image.Image, error) {
+	if err := chromedp.Do(tab, chromedp.Evaluate[chromedp.Void](move)); err != nil {
 		return nil, err
 	}
 	data, err := chromedp.Run(tab, chromedp.CaptureScreenshot())

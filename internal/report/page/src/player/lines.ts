@@ -35,12 +35,13 @@ export class Lines implements Layout {
   private readonly rows: boolean;
   private readonly depths: Pair<number>; // of the nodes
 
-  constructor(private readonly model: Model, readonly wall: Wall | undefined, readonly width: number, private readonly heights: Pair<number>) {
+  constructor(private readonly model: Model, readonly wall: Wall | undefined, readonly width: number, private readonly heights: Pair<number>, room?: number) {
     this.rows = width >= rowWidth(model);
     this.length = this.rows ? width : longest(model, heights);
-    this.depths = this.rows ? heights : [Math.min(widest, width * 0.36), Math.min(widest, width * 0.29)];
+    this.depths = this.rows ? heights : [Math.min(widest, width * 0.33), Math.min(widest, width * 0.27)];
     const [servers, clients] = [this.depths[0] + margin, this.depths[1] + margin];
-    const networkDepth = model.run.doc.servers > 1 ? 150 : 100; // messages between servers need room for their arcs
+    const leastDepth = model.run.doc.servers > 1 ? 150 : 100; // messages between servers need room for their arcs
+    const networkDepth = Math.max(leastDepth, (room ?? 0) - servers - clients);
     this.height = this.rows ? servers + networkDepth + clients : this.length;
     this.network = this.rows ? { x: 0, y: servers, width, height: networkDepth } : { x: servers, y: 0, width: width - servers - clients, height: this.height };
     this.place(groupsOf(model, model.present(), wall));

@@ -5,8 +5,9 @@ import { paintOf } from "../paint";
 import { type Operation, type Run } from "../run";
 import { type View } from "../view";
 import { type Caption } from "./caption";
+import { type Diagram } from "./diagram";
 import { Disks } from "./disk";
-import { earlier, historiesOf, type History, isDeclared, isField, isLease, isProgress, type Item, Kind, termOf } from "./states";
+import { earlier, historiesOf, type History, isDeclared, isField, isKindOfNode, isLease, isProgress, type Item, Kind, termOf } from "./states";
 
 // Clock has a node's readings, in µs since the start of the run.
 export interface Clock { monotonic: number; wall: number; ppm: number }
@@ -38,6 +39,8 @@ export class Model {
   readonly disks: Disks;
   private readonly groups: Set<number>[]; // by node: the servers that ever share a leader with it; none if the membership changes
   caption: Caption = { text: "", from: 0, to: 0 }; // at the cursor
+  diagram: Diagram | undefined; // if the cursor is at a step
+  bystanders: number[] = []; // the clients that a crowded diagram leaves out
   private readonly declares: boolean[]; // by node
   readonly beliefs: Belief[][]; // by node
   private readonly believed: number[][]; // their records
@@ -54,7 +57,7 @@ export class Model {
     this.disks = new Disks(this.run, this.having((x) => x.kind === Kind.Transaction).length > 0);
     this.varying = new Set(this.histories.flatMap(varyingFields));
     this.groups = [...this.varying].some((name) => /(^|\.)members$/.test(name)) ? [] : replicaGroups(this.run);
-    this.declares = this.histories.map(({ changes }) => changes.some(isDeclared));
+    this.declares = this.histories.map(({ changes }) => changes.some((x) => isDeclared(x) && !isKindOfNode(x)));
     const ends = (records: number[]) => [...new Set(records.map((record) => this.run.endOfEvent(record)))].sort((a, b) => a - b);
     this.changes = ends(this.notable());
     this.news = ends([...this.changes, ...this.histories.flatMap(({ changes }, node) => changes.filter((x) => this.isShown(node, x)).map((x) => x.record))]);
@@ -67,14 +70,15 @@ export class Model {
 
   // isShown reports whether an item is a value for a node's box. What a node declares replaces most of its View.
   isShown(node: number, x: Item): boolean {
-    if (x.kind !== Kind.Field) return x.kind === Kind.Value && !isProgress(x);
+    if (x.kind !== Kind.Field) return x.kind === Kind.Value && !isProgress(x) && !isKindOfNode(x);
     return !this.declares[node] || this.isOwn(x) || isField(x, "term") || isField(x, "vote");
   }
 
-  // isNew reports whether the event of the caption has changed an item.
+  // isNew reports whether the step, or else the event of the caption, has changed an item.
   isNew(node: number, x: Item | undefined): boolean {
-    const { from, to } = this.caption;
-    return x !== undefined && x.record >= from && x.record <= to && earlier(this.itemsAt(node, from - 1), x)?.text !== x.text;
+    if (!x) return false;
+    const { from, to } = this.diagram?.events.includes(x.record) ? { from: x.record, to: x.record } : this.caption;
+    return x.record >= from && x.record <= to && earlier(this.itemsAt(node, from - 1), x)?.text !== x.text;
   }
 
   belief(node: number, record: number) {
@@ -133,7 +137,8 @@ export class Model {
   // present are the nodes at a record. A client appears in the instant in which it starts.
   present(record = this.view.record): number[] {
     const { run } = this;
-    return this.nodes.filter((node) => run.isServer(node) || run.time(this.believed[node]?.[0] ?? 0) <= run.time(record));
+    const started = (node: number) => run.time(this.believed[node]?.[0] ?? 0) <= run.time(record);
+    return this.nodes.filter((node) => run.isServer(node) || (started(node) && !this.bystanders.includes(node)));
   }
 
   // wall is the partition at a record.

@@ -1,22 +1,20 @@
 // One run at the cursor: a caption, the cluster, and the panels.
 import { clamp, counted, h, s } from "../dom";
 import { stepList } from "../steps";
-import { captionOf } from "./caption";
+import { Cluster, type Drawing } from "./cluster";
 import { crashPanels } from "./disk";
-import { type Layout, type Pair } from "./layout";
-import { Lines } from "./lines";
 import { electionPanels, logPanels } from "./logs";
 import { type Model } from "./model";
-import { Network, type Pace } from "./network";
+import { type Pace } from "./network";
 import { detailPanel, largestPanels, leasePanels, operationPanels, type Panel, transactionPanels } from "./panels";
 import { patch } from "./patch";
-import { fitsARing, Ring } from "./ring";
-import { Tile } from "./tiles";
-import { shrink, sizes } from "./type";
+import { shrink, sizes, smallest } from "./type";
 
 const widthForASide = 940; // px, from which the steps and panels stand beside the cluster
 const phone = 760; // px, as in player.css
 const gap = 16;
+const type = { smallest, largest: sizes.large, tag: sizes.small };
+const phoneType = { ...type, tag: sizes.tiny };
 const panelInset = 18; // both borders and paddings
 
 // unfolded has the panels that were opened or closed by hand. It outlives a player.
@@ -28,19 +26,20 @@ export class Picture {
   private readonly network = s("svg", { "aria-hidden": "true" });
   private readonly cluster: HTMLElement;
   private readonly side = h("div", { class: "side" });
-  private readonly tiles: Tile[];
+  private readonly drawer: Cluster;
+  private readonly tiles: Map<number, HTMLButtonElement>; // by node
   private readonly panels: { panel: Panel; box: HTMLDetailsElement; body: HTMLElement }[];
-  private layout: Layout | undefined;
   private widths = { cluster: 0, panel: 0 };
 
-  constructor(private readonly model: Model, private readonly pace: Pace, label: string | undefined) {
-    this.tiles = model.nodes.map((node) => new Tile(model, node));
+  constructor(private readonly model: Model, pace: Pace, label: string | undefined) {
+    this.drawer = new Cluster(model, pace);
+    this.tiles = new Map(model.nodes.map((node) => [node, h("button", { type: "button", "data-node": model.run.name(node), onclick: () => this.select(node) }, s("svg"))]));
     const subject = [...transactionPanels(model), ...leasePanels(model)];
     const consensus = [...logPanels(model), ...electionPanels(model)];
     const closed = subject.length > 0 || consensus.length > 2 ? consensus : [];
     const panels = [...subject, ...consensus, ...operationPanels(model), ...crashPanels(model), ...largestPanels(model)];
     this.panels = [...panels.map((panel) => this.frame(panel, !closed.includes(panel))), this.frame(detailPanel(model), false)];
-    this.cluster = h("div", { class: "cluster" }, this.network, ...this.tiles.map((tile) => tile.element));
+    this.cluster = h("div", { class: "cluster" }, this.network, ...this.tiles.values());
     const omitted = model.run.doc.nodes.length - model.nodes.length;
     const note = (omitted > 0 ? `Not drawn: ${counted(omitted, "more client")}. ` : "") + (model.run.doc.note ?? "");
     this.element = h("div", { class: "picture" }, label && h("h3", {}, label), this.caption, this.cluster, this.side, note && h("p", { class: "note" }, note));
@@ -65,7 +64,6 @@ export class Picture {
     this.widths = { cluster: wide ? width - side - gap : width, panel: side - panelInset };
     this.element.classList.toggle("wide", wide);
     this.element.style.setProperty("--side", side + "px");
-    this.layout = undefined;
     this.draw();
   }
 
@@ -73,26 +71,46 @@ export class Picture {
   showSelection(): void {
     const details = this.panels.at(-1);
     if (details) details.box.open = this.model.view.selected.size > 0;
-    this.drawNodes();
+    this.draw();
   }
 
   draw(): void {
     if (this.widths.cluster <= 0) return;
     const { model } = this;
-    if (!this.layout || this.layout.wall !== model.wall() || this.layout.boxes.size !== model.present().length) this.layout = this.arrange();
+    const movable = this.cluster.matches(".movable"); // the reader may click on any message
+    const drawing = this.drawer.draw({ width: this.widths.cluster, type: innerWidth <= phone ? phoneType : type }, movable);
+    this.cluster.style.height = drawing.height + "px";
+    this.cluster.classList.toggle("diagram", Boolean(model.diagram));
+    this.network.replaceChildren(...drawing.network);
+    this.drawNodes(drawing);
     this.describe();
-    this.network.replaceChildren(...new Network(model, this.layout, this.pace).draw());
-    this.drawNodes();
+    this.drawPanels();
     this.element.dataset["record"] = String(model.view.record);
   }
 
-  private drawNodes(): void {
+  private select(node: number): void {
+    const { view } = this.model;
+    const was = view.selected.delete(node);
+    view.selected.clear();
+    if (!was) view.selected.add(node);
+    view.tell("select");
+  }
+
+  // drawNodes puts each card into a button.
+  private drawNodes({ layout, cards }: Drawing): void {
+    for (const [node, tile] of this.tiles) {
+      const [box, card] = [layout.boxes.get(node), cards.find((x) => x.node === node)];
+      tile.hidden = !box;
+      if (!box || !card) continue;
+      tile.className = card.face.look;
+      tile.setAttribute("aria-pressed", String(this.model.view.selected.has(node)));
+      Object.assign(tile.style, { left: box.x + "px", top: box.y + "px", width: box.width + "px", height: box.height + "px" });
+      patch(tile.firstChild as Node, card.draw(box));
+    }
+  }
+
+  private drawPanels(): void {
     const states = this.model.nodes.map((node) => this.model.state(node));
-    const { scale, unit } = this.pace;
-    const { cursor, run } = this.model.view;
-    const lately = scale.time(scale.position(cursor) - 3 * unit); // an outage may be shorter than a frame
-    const restarted = run.outages.filter((o) => o.to !== undefined && o.from >= lately && o.to <= cursor).map((o) => o.node);
-    states.forEach((state, i) => this.tiles[i]?.draw(state, restarted.includes(state.node)));
     for (const { panel, box, body } of this.panels) {
       if (!box.open) continue;
       const parts = panel.draw(states, this.widths.panel);
@@ -107,25 +125,8 @@ export class Picture {
     return { panel, box, body };
   }
 
-  private arrange(): Layout {
-    const { model, tiles } = this;
-    const present = tiles.filter((t) => model.present().includes(t.node));
-    const heights = [true, false].map((server) => Math.max(0, ...present.filter((t) => model.run.isServer(t.node) === server).map((t) => t.height)));
-    const layout = new (fitsARing(model, this.widths.cluster) ? Ring : Lines)(model, model.wall(), this.widths.cluster, heights as Pair<number>);
-    this.cluster.style.height = layout.height + "px";
-    for (const tile of tiles) {
-      const { node, element } = tile;
-      element.hidden = !layout.boxes.has(node);
-      const { x = 0, y = 0, width = 0, height = 0 } = layout.boxes.get(node) ?? {};
-      Object.assign(element.style, { left: x + "px", top: y + "px", width: width + "px", height: height + "px" });
-      tile.width = width;
-    }
-    return layout;
-  }
-
   private describe(): void {
     const { model, caption } = this;
-    model.caption = captionOf(model);
     const { text, wrong } = model.caption;
     caption.classList.toggle("wrong", Boolean(wrong));
     caption.title = text;

@@ -1,18 +1,16 @@
 // Servers stand in a ring, with the clients below it. A partition pulls it apart into one ring for each side.
 import { type Wall } from "../data";
 import { clamp } from "../dom";
-import { type Box, contains, everyGrouping, groupsOf, grown, type Layout, middleOf, type Pair, type Point, type Route, wallsOf } from "./layout";
+import { type Box, everyGrouping, groupsOf, type Layout, type Pair, type Point, type Route } from "./layout";
 import { type Model } from "./model";
+import { findRoute } from "./route";
 
 const narrowest: Pair<number> = [104, 88]; // px
 const roomy = 132; // for a server, if two fit side by side
-const widest = 168;
+const widest = 176;
 const padding = 8; // within a zone
 const least = narrowest[0] + 2 * padding; // for a side
-const gap = 32; // at least, between two servers, and above the clients
-const bends = [0, 60, -60, 120, -120, 200, -200, 300, -300, 420, -420];
-const lane = 8; // keeps the two directions of a link apart
-const samples = Array.from({ length: 81 }, (_, i) => i / 80);
+const gap = 40; // at least, between two servers, and above the clients
 
 // Side is a group of nodes with its stretch of the width.
 interface Side { servers: number[]; clients: number[]; x: number; width: number; tile: number }
@@ -31,14 +29,19 @@ export class Ring implements Layout {
   readonly zones: Box[] = [];
   readonly height: number;
   private readonly depth: number; // of the servers' part
+  private readonly spare: number; // px above the clients, which lengthen their arrows
   private readonly routes = new Map<string, Route>();
 
-  // The height is that which any partition of the run needs, so that nothing below moves.
-  constructor(model: Model, readonly wall: Wall | undefined, readonly width: number, private readonly heights: Pair<number>, leastDepth = clamp(width * 0.53, 320, 400)) {
+  // The height is that which any partition of the run needs, so that nothing below moves. A given height is filled.
+  constructor(model: Model, readonly wall: Wall | undefined, readonly width: number, private readonly heights: Pair<number>, room?: number) {
     const all = everyGrouping(model).flatMap((groups) => this.divide(groups));
     const rows = Math.max(...all.map((side) => Math.ceil(side.clients.length / perRow(side.width))));
-    this.depth = Math.max(leastDepth, ...all.map((side) => seats(side, heights[0]).span + heights[0] + 2 * padding));
-    this.height = this.depth + (rows > 0 ? gap - padding + rows * (heights[1] + padding) : 0);
+    const clients = rows > 0 ? gap - padding + rows * (heights[1] + padding) : 0;
+    const needed = Math.max(...all.map((side) => seats(side, heights[0]).span + heights[0] + 2 * padding));
+    const filled = Math.max(needed, room === undefined ? clamp(width * 0.53, 320, 400) : room - clients);
+    this.spare = rows > 0 ? Math.min(gap, (filled - needed) / 2) : 0;
+    this.depth = filled - this.spare;
+    this.height = filled + clients;
 
     const sides = this.divide(groupsOf(model, model.present(), wall));
     sides.forEach((side, i) => this.place(side, i));
@@ -49,7 +52,7 @@ export class Ring implements Layout {
 
   route(from: number, to: number): Route {
     const key = `${from} ${to}`;
-    const route = this.routes.get(key) ?? this.findRoute(from, to);
+    const route = this.routes.get(key) ?? findRoute(this, from, to);
     this.routes.set(key, route);
     return route;
   }
@@ -86,22 +89,9 @@ export class Ring implements Layout {
     const [width, height] = [Math.min(widest, room - padding), this.heights[1]];
     nodes.forEach((node, i) => {
       const x = from + padding / 2 + room * ((i % columns) + 0.5) - width / 2;
-      const y = this.depth + gap - padding + Math.floor(i / columns) * (height + padding);
+      const y = this.depth + this.spare + gap - padding + Math.floor(i / columns) * (height + padding);
       this.boxes.set(node, { x, y, width, height });
     });
-  }
-
-  // findRoute is the straightest curve that passes under the fewest other nodes and walls.
-  private findRoute(from: number, to: number): Route {
-    const [a, b] = [this.boxes.get(from), this.boxes.get(to)] as [Box, Box];
-    const others = [...this.boxes.values()].filter((box) => box !== a && box !== b).map((box) => grown(box, padding));
-    const crosses = this.sides.has(from) && this.sides.has(to) && this.sides.get(from) !== this.sides.get(to);
-    if (!crosses) others.push(...wallsOf(this).map((wall) => grown(wall, padding)));
-    const area = grown({ x: 0, y: 0, width: this.width, height: this.height }, -padding);
-    const hidden = (route: Route) => samples.map(route).filter((p) => !contains(area, p) || others.some((box) => contains(box, p))).length;
-    const routes = bends.map((bend) => curve(a, b, bend));
-    const costs = routes.map(hidden);
-    return routes[costs.indexOf(Math.min(...costs))] as Route;
   }
 }
 
@@ -120,7 +110,7 @@ function seats({ servers, width, tile }: Side, height: number): { points: Point[
     return { points, span: spanOf(points) };
   }
   const angles = servers.map((_, i) => (2 * Math.PI * (i - (count % 2 ? 0 : 0.5))) / count);
-  const radius = Math.min(reach, 56 * count) / Math.max(...angles.map(Math.sin));
+  const radius = Math.min(reach, 64 * count) / Math.max(...angles.map(Math.sin));
   const xs = angles.map((angle) => angle && Math.sign(Math.sin(angle)) * Math.max(apart, radius * Math.abs(Math.sin(angle))));
   const depths = [(angle: number) => -Math.cos(angle), (angle: number) => Math.acos(Math.cos(angle))]; // round, or evenly spaced
   const shapes = depths.map((depth) => {
@@ -130,17 +120,4 @@ function seats({ servers, width, tile }: Side, height: number): { points: Point[
     return { points, span: spanOf(points) };
   });
   return shapes.reduce((best, shape) => (shape.span < best.span - 1 ? shape : best));
-}
-
-// curve goes from the edge of one box to that of another. Its control point is so many px beside the straight line.
-export function curve(a: Box, b: Box, bend: number): Route {
-  const [[x0, y0], [x1, y1]] = [middleOf(a), middleOf(b)];
-  const length = Math.hypot(x1 - x0, y1 - y0);
-  const whole: Route = (t) => {
-    const aside = (lane + 2 * t * (1 - t) * bend) / length;
-    return [x0 + t * (x1 - x0) + aside * (y0 - y1), y0 + t * (y1 - y0) + aside * (x1 - x0)];
-  };
-  const outside = samples.filter((t) => !contains(a, whole(t)) && !contains(grown(b, 6), whole(t)));
-  const [start, end] = [outside[0] ?? 0, outside.at(-1) ?? 1];
-  return (share) => whole(start + share * (end - start));
 }

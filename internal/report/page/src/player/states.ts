@@ -136,6 +136,9 @@ export function termOf(items: Item[]): Item | undefined {
 // isDeclared reports whether an item comes from a Display method.
 export function isDeclared(x: Item): boolean { return x.kind > Kind.Timer && x.kind < Kind.Unsynced; }
 
+// isKindOfNode reports whether an item says what its node is, such as a file server.
+export function isKindOfNode(x: Item): boolean { return x.kind === Kind.Value && x.name === "node"; }
+
 // isProgress reports whether an item has a leader's next or match index for each follower.
 export function isProgress(x: Item): boolean { return x.kind === Kind.Value && /\.(next|match)$/.test(x.name); }
 

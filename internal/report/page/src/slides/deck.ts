@@ -1,16 +1,11 @@
 // The steps of a run as slides. Each slide is one SVG drawing, which is projected or saved as it is.
 import { s } from "../dom";
-import { captionOf } from "../player/caption";
-import { type Layout, type Pair } from "../player/layout";
-import { Lines } from "../player/lines";
+import { Cluster, type Room } from "../player/cluster";
+import { type Pair } from "../player/layout";
 import { Model } from "../player/model";
-import { heartbeat, Network, type Pace } from "../player/network";
-import { fitsARing, Ring } from "../player/ring";
-import { sizes } from "../player/type";
+import { type Pace } from "../player/network";
+import { cut, sizes, textAt, wrap } from "../player/type";
 import { View } from "../view";
-import { Card, cardHeight, mostLines } from "./card";
-import { Grid } from "./grid";
-import { label, wrap } from "./text";
 
 // A slide has 1280×720 px, and is drawn in larger units: the player's small text of 14 units has 20.4 px.
 export const [pixelWidth, pixelHeight] = [1280, 720];
@@ -20,7 +15,8 @@ const inner = width - 2 * margin;
 const captionHeight = 58;
 const clusterHeight = 412;
 const footerBaseline = 488;
-const clientLines = 2;
+const mostLines: Pair<number> = [4, 2]; // of a card, unless a step needs more
+const type = { smallest: sizes.small, largest: 16, tag: sizes.small };
 const captionWidth = inner - 14; // leaves room for the button that closes the presentation
 
 // Deck has a cursor of its own, so drawing a slide does not move the player.
@@ -28,23 +24,25 @@ export class Deck {
   readonly view: View;
   readonly title: string;
   private readonly model: Model;
-  private readonly cards: Card[];
-  private readonly needed: number; // the most lines of a server at any step, so that the cards keep their size
+  private readonly cluster: Cluster;
+  private readonly room: Room;
 
   // name tells a run from another one beside it.
-  constructor(shown: View, private readonly pace: Pace, name: string | undefined, story = shown.story) {
+  constructor(shown: View, pace: Pace, name: string | undefined, story = shown.story) {
     this.view = new View(shown.run);
     this.view.story = story;
     this.title = shown.run.doc.title + (name ? `, ${name}` : "");
     this.model = new Model(this.view, pace.unit);
-    this.cards = this.model.nodes.map((node) => new Card(this.model, node));
+    this.cluster = new Cluster(this.model, pace);
     const atSteps = (story?.steps ?? []).map((_, i) => {
       this.view.go(i);
-      return this.serverLines();
+      return this.cluster.cards(type);
     });
     this.view.step = shown.step;
     this.view.seek(shown.cursor, shown.record);
-    this.needed = Math.max(this.serverLines(), ...atSteps);
+    const cards = [this.cluster.cards(type), ...atSteps].flat(); // of all steps, so that they keep their size
+    const most = (server: boolean) => Math.max(1, ...cards.filter(({ node }) => shown.run.isServer(node) === server).map(({ face }) => face.lines.length));
+    this.room = { width: inner, height: clusterHeight, type, lines: [Math.min(mostLines[0], most(true)), Math.min(mostLines[1], most(false))] };
   }
 
   // slides has a function that draws each step. A run without steps has one slide, of the cursor.
@@ -59,33 +57,16 @@ export class Deck {
 
   // draw is the slide of the cursor.
   draw(): SVGElement {
-    const { model } = this;
-    model.caption = captionOf(model);
-    const layout = this.arrange();
-    const top = captionHeight + Math.max(0, clusterHeight - layout.height) / 2;
-    const network = new Network(model, layout, this.pace, !heartbeat.test(model.caption.text)); // they would fill every slide
-    const cluster = s("g", { class: "cluster", transform: `translate(${margin},${top})` },
-      ...network.draw(), ...this.cards.map((card) => card.draw(layout)));
+    const { layout, network, cards, height: drawn } = this.cluster.draw(this.room);
+    const scale = Math.min(1, clusterHeight / drawn);
+    const nodes = cards.map((card) => {
+      const box = layout.boxes.get(card.node);
+      return box && s("g", { class: card.face.look, "data-node": card.face.name, transform: `translate(${box.x},${box.y})` }, ...card.draw(box));
+    });
+    const corner = [(width - scale * inner) / 2, captionHeight + (clusterHeight - scale * drawn) / 2];
+    const cluster = s("g", { class: "cluster", transform: `translate(${corner}) scale(${scale})` }, ...network, ...nodes);
     return s("svg", { class: "slide", viewBox: `0 0 ${width} ${height}`, width: pixelWidth, height: pixelHeight },
       s("rect", { width, height }), cluster, this.caption(), ...this.footer());
-  }
-
-  private serverLines(): number {
-    const { model } = this;
-    model.caption = captionOf(model);
-    return Math.max(0, ...this.cards.filter((card) => model.run.isServer(card.node)).map((card) => card.lines().length));
-  }
-
-  // arrange leaves out lines of the cards until the cluster fits, because the text must not get smaller.
-  private arrange(): Layout {
-    const { model } = this;
-    for (let lines = mostLines; lines > 0; lines--) {
-      const heights = [this.needed, clientLines].map((most) => cardHeight(Math.min(lines, most))) as Pair<number>;
-      const ringDepth = clusterHeight - (model.nodes.length > model.run.doc.servers ? heights[1] + 32 : 0);
-      const layout = fitsARing(model, inner) ? new Ring(model, model.wall(), inner, heights, ringDepth) : new Lines(model, model.wall(), inner, heights);
-      if (layout.height <= clusterHeight) return layout;
-    }
-    return new Grid(model, inner, clusterHeight);
   }
 
   // caption has two lines of large text, or three of small text.
@@ -93,7 +74,7 @@ export class Deck {
     const { text, wrong } = this.model.caption;
     const size = [sizes.caption, sizes.normal].find((x) => wrap(text, captionWidth / x).length <= 2) ?? sizes.small;
     const [first, second, ...rest] = wrap(text, captionWidth / size);
-    const lines = [first, second, rest.join(" ")].map((line, i) => line && label(line, margin, 3 + 1.15 * size * (i + 1), captionWidth, size));
+    const lines = [first, second, rest.join("")].map((line, i) => line && label(line, margin, 3 + 1.15 * size * (i + 1), captionWidth, size));
     return s("g", { class: wrong ? "title wrong" : "title" }, ...lines);
   }
 
@@ -109,4 +90,9 @@ export class Deck {
       label(step > 0 ? `step ${step} of ${story?.steps.length}` : "", width - margin, footerBaseline, 140, sizes.small, "soft right"),
     ];
   }
+}
+
+// label is one row of text that is at most as wide as room.
+function label(text: string, x: number, y: number, room: number, size: number, look = ""): SVGElement {
+  return textAt(cut(text, room / size), x, y, size, look);
 }

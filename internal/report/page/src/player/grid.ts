@@ -1,9 +1,8 @@
 // The layout of a cluster that is too large for a ring or two lines on a slide.
 import { type Wall } from "../data";
-import { type Box, type Layout, type Route } from "../player/layout";
-import { type Model } from "../player/model";
-import { curve } from "../player/ring";
-import { cardHeight } from "./card";
+import { type Box, type Layout, type Route } from "./layout";
+import { type Model } from "./model";
+import { findRoute } from "./route";
 
 // Grid has no zones, so a partition is drawn as cut links.
 export class Grid implements Layout {
@@ -15,12 +14,12 @@ export class Grid implements Layout {
   constructor(model: Model, readonly width: number, readonly height: number) {
     const columns = Math.ceil(Math.sqrt(model.nodes.length));
     const [across, down] = [width / columns, height / Math.ceil(model.nodes.length / columns)];
-    const size = { width: across * 0.76, height: Math.min(down * 0.7, cardHeight(2)) };
+    const size = { width: across * 0.76, height: down * 0.7 };
     this.wall = model.wall();
     model.nodes.forEach((node, i) => {
-      this.boxes.set(node, { x: across * ((i % columns) + 0.12), y: down * (Math.floor(i / columns) + 0.15), ...size });
+      if (model.present().includes(node)) this.boxes.set(node, { x: across * ((i % columns) + 0.12), y: down * (Math.floor(i / columns) + 0.15), ...size });
     });
   }
 
-  route(from: number, to: number): Route { return curve(this.boxes.get(from) as Box, this.boxes.get(to) as Box, 60); }
+  route(from: number, to: number): Route { return findRoute(this, from, to); }
 }
