@@ -28,6 +28,9 @@ import (
 func Check(t *testing.T, cfg Config, build func(w *sim.World)) {
 	t.Helper()
 	h := newSearch(t, cfg, build)
+	if h.served(t) { // first, because making the generator runs the nodes, which may hang or exit
+		return
+	}
 	plans := h.plans(t)
 	h.check(t, func(t *rapid.T) {
 		t.Helper()

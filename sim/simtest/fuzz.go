@@ -27,10 +27,10 @@ import (
 func Fuzz(f *testing.F, cfg Config, build func(w *sim.World)) {
 	f.Helper()
 	h := &finds{search: newSearch(f, cfg, build)}
-	lists, _ := h.lists(f)
 	if h.served(f) {
 		f.SkipNow()
 	}
+	lists, _ := h.lists(f)
 	h.hunt = hunt.Begin(hunt.Settings{Known: h.readKnown(f), Drawn: true, FailsUndecided: true, Repeat: h.repeatRule(true)})
 	o, fuzzing := h.order, flag.Lookup("test.fuzz").Value.String() != ""
 	switch {

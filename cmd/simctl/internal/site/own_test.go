@@ -176,11 +176,10 @@ func TestServeAHangAPanicAndAnExit(t *testing.T) {
 	place := p.breakWith(endlessLoop)
 	s.answers(s.request("rebuild"), `"value":2`)
 	s.runs("quiet;build 2", "The hang is in "+place)
-	s.runs("quiet;build 2", "no progress for 200ms") // only the first run waits for all of Config.Hang
 	if starts, _ := filepath.Glob("start*"); len(starts) != 1 {
 		t.Errorf("the test has started %d times, and each start waits for Config.Hang; want 1", len(starts))
 	}
-	s.answers(s.request("why", "quiet", "build 2"), "does not return")
+	s.answers(s.request("why", "quiet", "build 2"), "200ms") // only the first run waits for all of Config.Hang
 
 	place = p.breakWith("_ = 1 / (op.Value - 1)")
 	s.answers(s.request("rebuild"), `"value":3`)
