@@ -40,12 +40,14 @@ func TestSweepOwnTestInTheBrowser(t *testing.T) {
 			fixesTheRegister(s, p)
 		})
 	}
-	loopsForEver(student{visitor: v}, p)
+	if !t.Failed() {
+		loopsForEver(student{visitor: v}, p)
+	}
 }
 
 // findsTheCause expects the rows that the test has printed.
 func findsTheCause(s student, printed string) {
-	s.presses(".pane button", "Find the cause")
+	s.clicks(".pane button", "Find the cause") // it is below the first screen
 	s.sees(".causes", "Tested:")
 	rows := regexp.MustCompile(`[!✗ ] \d+ +\d\.\d+s  \w+ \S+`)
 	got, want := rows.FindAllString(s.eval(`document.querySelector('.causes').textContent`), -1), rows.FindAllString(printed, -1)
