@@ -2,6 +2,7 @@
 package txdisplay
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -37,7 +38,7 @@ func Participant(d *sim.Display, changes []invariant.Change, held []bank.Lock, r
 			all = append(all, lock.Tx)
 		}
 	}
-	d.Value("locks", strings.Join(accounts, " "))
+	d.Value("locks", cmp.Or(strings.Join(accounts, " "), "none"))
 	for _, tx := range all {
 		p := progressOf(tx, changes)
 		vote := ""

@@ -23,7 +23,10 @@ import (
 //go:embed testdata/pictures.js
 var picturesScript string
 
-// Every step of every lesson shows its nodes, messages and fields: in the player, on a slide and on a phone.
+// presented are the lessons whose slides are read too. The slides have the same drawing as the player.
+var presented = []string{"split-brain", "livelock", "fencing", "quorum", "two-phase-commit"}
+
+// Every step of every lesson shows its nodes, messages and fields, on a laptop and on a phone.
 func TestPicturesShowTheirSteps(t *testing.T) {
 	all := lessons(t)
 	tab := browsertest.Tab(t, 1280, 720)
@@ -33,7 +36,10 @@ func TestPicturesShowTheirSteps(t *testing.T) {
 			for i, r := range runsOf(t, l) {
 				p.resize(1280, 720)
 				open(t, tab, r)
-				found := slices.Concat(p.flaws("player", r), p.flaws("slide", r))
+				found := p.flaws("player", r)
+				if slices.Contains(presented, l.Name) {
+					found = append(found, p.flaws("slide", r)...)
+				}
 				p.resize(390, 844)
 				for _, flaw := range append(found, p.flaws("phone", r)...) {
 					t.Errorf("run %d, %s", i+1, flaw)

@@ -215,6 +215,7 @@ func TestTextsOfUsersInThePlayer(t *testing.T) {
 
 func TestPlayerDrawsAFewOfManyClients(t *testing.T) {
 	p := openPlayer(t, 1280, page.Run{Result: recorded(t, "split-brain", faults.Param{Name: "clients", Value: "12"})})
+	p.seek(454 * ms) // a crowded diagram has only the clients of its step
 	p.shows(8, ".tile", "client")
 	p.shows(1, ".note", "4 more clients")
 }

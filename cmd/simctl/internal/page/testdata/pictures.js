@@ -2,6 +2,7 @@
 window.pictures = {
   // flaws goes through the steps in the player, or on its slides.
   async flaws(where, wants) {
+    for (const e of document.querySelectorAll(".player ~ *")) e.remove(); // the timeline is costly to draw
     for (let i = 0; i < 2; i++) await new Promise(requestAnimationFrame); // the player fits itself to the window
     const buttons = [...document.querySelectorAll(".steps li button")];
     if (buttons.length !== wants.length) return [`${buttons.length} steps are listed, want ${wants.length}`];

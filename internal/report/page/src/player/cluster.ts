@@ -42,16 +42,16 @@ export class Cluster {
     return this.tiles.filter(({ node }) => present.includes(node)).map((tile) => new Card(tile.face(restarted.includes(tile.node)), type));
   }
 
-  // draw is the diagram of the step at the cursor, or else a snapshot. A diagram has other traffic only if asked to, and then faintly.
+  // draw is the diagram of the step at the cursor, or else a snapshot. With traffic, a diagram keeps every node, and other messages are faint.
   draw(room: Room, traffic = false): Drawing {
     const cards = this.cards(room.type);
-    const layout = this.arrange(cards, room);
+    const layout = this.arrange(cards, room, traffic);
     const network = new Network(this.model, layout, this.pace, room.type.tag);
     return { layout, cards, network: network.draw(traffic), height: network.height };
   }
 
   // arrange leaves out lines of the cards until the cluster fits, but none that a step is about.
-  private arrange(cards: Card[], room: Room): Layout {
+  private arrange(cards: Card[], room: Room, everyNode: boolean): Layout {
     const { model } = this;
     const { width, height = Infinity, lines = [4, 2] } = room;
     const wall = model.diagram?.healed ?? model.wall();
@@ -64,7 +64,7 @@ export class Cluster {
     const roomy = () => withRoomFor((card) => heightOf(card.face.sizes));
     const fewer = (most: number) => withRoomFor(({ node }) => heightOf(Array(Math.min(most, lines[model.run.isServer(node) ? 0 : 1] as number)).fill(room.type.largest)));
     const limit = room.height ?? innerHeight - 20; // a diagram in the player must fit the window
-    if (!room.lines && (!model.diagram || roomy().height <= limit)) return roomy();
+    if (!room.lines && (!model.diagram || everyNode || roomy().height <= limit)) return roomy();
     if (model.diagram && fewer(2).height > limit) model.bystanders = bystandersOf(model, model.diagram);
     for (let most = Math.max(1, ...lines); most > 0; most--) {
       if (fewer(most).height <= limit) return fewer(most);

@@ -71,7 +71,8 @@ export class Picture {
   showSelection(): void {
     const details = this.panels.at(-1);
     if (details) details.box.open = this.model.view.selected.size > 0;
-    this.draw();
+    for (const [node, tile] of this.tiles) tile.setAttribute("aria-pressed", String(this.model.view.selected.has(node)));
+    this.drawPanels();
   }
 
   draw(): void {
