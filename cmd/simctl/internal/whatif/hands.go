@@ -147,6 +147,8 @@ func (b *Branch) against(parent *Branch, words []string) error {
 	}
 	b.plan, b.edited = run.Plan.Clone(), true
 	b.plan.Scenario = b.Scenario.Name
+	// The plan names no semantics if its own scenario runs alike under all of them, but this one may not.
+	b.plan.Semantics = faults.Semantics
 	b.plan.Reseed = nil // it names an event of the other protocol, as overrides do
 	if !slices.ContainsFunc(parent.played, func(p played) bool { return p.Verb == "drop" || p.Verb == "delay" }) {
 		b.plan.Overrides = nil

@@ -314,3 +314,15 @@ func replays(t *testing.T, b *Branch) {
 		t.Errorf("the saved plan gives another run: %v\n%s", err, text)
 	}
 }
+
+func TestAgainstJudgesByTheCurrentRules(t *testing.T) {
+	const changes = "scenario split-brain-quorum;quiet;against split-brain;split n1 at 500ms;" +
+		"request c1 to n2 put: {key: x, value: red} at 900ms;crash c1 at 905ms;heal at 1s"
+	r := must(t, strings.Split(changes, ";")...)
+	if r.Plan.Semantics != faults.Semantics {
+		t.Errorf("got semantics %d, want %d", r.Plan.Semantics, faults.Semantics)
+	}
+	if slices.ContainsFunc(r.Result.Findings, func(f run.Finding) bool { return f.Property == "acknowledged-writes-kept" }) {
+		t.Error("a write counts as acknowledged, although its client has crashed before the reply")
+	}
+}
