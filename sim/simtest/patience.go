@@ -10,7 +10,7 @@ import (
 )
 
 // patience lets a user of simctl serve wait for Config.Hang only once. One picture takes several runs, and an endless
-// loop is usually in all of them. simctl ends the process once it has a run to show, so the next picture gets the whole limit again.
+// loop is usually in all of them. simctl ends the process when it has answered the request, so the next one gets the whole limit again.
 // A nil patience changes nothing.
 type patience struct{ lost atomic.Bool }
 

@@ -27,6 +27,7 @@ type builds struct {
 
 	running sync.Mutex // shrinking runs plans in parallel
 	opened  []build    // the most recently used last
+	hung    []int      // the builds in which a run of the current request has hung
 }
 
 type build struct {
@@ -101,8 +102,8 @@ func (b *builds) scenario(n int) (*scenarios.Scenario, error) {
 	return &scenarios.Scenario{Name: p.Scenario.Name, Elsewhere: elsewhere}, nil
 }
 
-// run closes a process that has ended, or in which a run that hangs keeps a processor busy. It keeps the latter until
-// there is a run to show, because a new process would wait for Config.Hang again.
+// run closes a process that has ended. One in which a run hangs stays until closeHung, because a new process would wait
+// for Config.Hang again.
 func (b *builds) run(n int, plan faults.Plan, o run.Options) (*run.Result, error) {
 	b.running.Lock()
 	defer b.running.Unlock()
@@ -112,13 +113,29 @@ func (b *builds) run(n int, plan faults.Plan, o run.Options) (*run.Result, error
 	}
 	r, err := p.Scenario.Elsewhere(plan, o)
 	hang := handlerHang(r)
-	if hang != nil && o.Records || errors.Is(err, remote.ErrLost) {
+	if hang != nil {
+		b.hung = append(b.hung, n)
+	}
+	if errors.Is(err, remote.ErrLost) {
 		b.take(n).Env.Close()
 	}
 	if hang != nil && o.Records && len(r.Trace.Records()) == 0 { // there is no run to show
 		return nil, fmt.Errorf("the test hangs: %s\n%s", hang.Detail, hang.Stack)
 	}
 	return r, err
+}
+
+// closeHung ends the processes in which a run has hung. That run keeps a processor busy, and has shortened the limit
+// of later runs, which would mistake a slow step for a hang.
+func (b *builds) closeHung() {
+	b.running.Lock()
+	defer b.running.Unlock()
+	for _, n := range b.hung {
+		if p := b.take(n); p != nil {
+			p.Env.Close()
+		}
+	}
+	b.hung = nil
 }
 
 // handlerHang is the finding of a run without guests that hangs, or nil.

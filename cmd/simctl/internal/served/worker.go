@@ -35,6 +35,7 @@ func NewWorker(ctx context.Context, env *subject.Env, folder Folder) *Worker {
 
 // Answer is as [engine.Engine.Answer].
 func (w *Worker) Answer(message []byte) []byte {
+	defer w.closeHung()
 	var request struct{ Op string }
 	_ = json.Unmarshal(message, &request) // the engine reports errors
 	switch {
