@@ -91,10 +91,11 @@ func blockedCommit() *Challenge {
 }
 
 func twoHolders() *Challenge {
+	const property, boundPPM = "lock.one-holder", 50_000 // the default of the parameter bound
 	return &Challenge{
 		Name:  "two-holders",
 		Title: "Get two holders of one lock",
-		Task:  "A holder trusts its 1-second lease by its own clock, and allows for 5% of drift. Use clock skew to get c1 and c2 into the critical section together, without a pause or an early timer.",
+		Task:  "A holder trusts its 1-second lease by its own clock, and allows for 5% of drift. Make a clock more than 5% fast or slow, and then get c1 and c2 into the critical section together, without a pause or an early timer.",
 		Hints: []string{
 			"The servers end a lease by their clock, the holder by its own. Which must be slower?",
 			"Make the clock of c1 run at 0.5×, and send an acquire from c1. Play until the grant has reached c1.",
@@ -102,7 +103,7 @@ func twoHolders() *Challenge {
 			"Without moving the cursor, send an acquire from c2.",
 		},
 		Start:    quiet("lock-skew", 1, "clients=2", "ops=1", "ttl=1s"),
-		Property: "lock.one-holder",
+		Property: property,
 		Requests: []string{"acquire: {lock: l1}", "release: {lock: l1}"},
 		Fix: Fix{"a wider margin", "set bound=500000",
 			"The same faults and requests, but clients allow for 50% of drift. A clock that is slow enough defeats any margin; only fencing tokens protect the data then."},
@@ -120,8 +121,8 @@ func twoHolders() *Challenge {
 			if has(r, "pause") {
 				return "A pause can outlast a lease too. Remove it, and do it with a clock."
 			}
-			if !has(r, "clock_drift") {
-				return "No clock runs at another rate in this run. Do it with a clock."
+			if !driftsBefore(r, violation(r, property).At, boundPPM) {
+				return "No clock is more than 5% fast or slow before that. Do it with a clock."
 			}
 			return ""
 		},

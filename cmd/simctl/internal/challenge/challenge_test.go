@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"distsim/cmd/simctl/internal/whatif"
+	"distsim/faults"
 	"distsim/internal/run"
 	"distsim/scenarios"
 	"distsim/sim"
@@ -215,5 +216,22 @@ func TestFixesAreExercised(t *testing.T) {
 	s.cursor = 0
 	if s.when("n1", "raft.role", "leader") > sim.Time(time.Second) || len(s.result.Findings) > 0 {
 		t.Errorf("with random timeouts n1 does not crash as the leader, or there are findings: %v", s.result.Findings)
+	}
+}
+
+func TestTwoHoldersNeedAnEarlierDriftBeyondTheBound(t *testing.T) {
+	s := begin(t, "two-holders", time.Second)
+	s.play("skew c1 rate 0.5; " + held + "split c1" + contend)
+	r := *s.result
+	at := violation(&r, s.challenge.Property).At
+	for _, c := range []struct {
+		ppm    int64
+		at     sim.Time
+		counts bool
+	}{{-50_001, at - 1, true}, {50_001, 0, true}, {-50_000, 0, false}, {1000, 0, false}, {-500_000, at + 1, false}} {
+		r.Plan.Faults = []faults.Entry{{Fault: faults.ClockDrift{PPM: c.ppm}, At: c.at}}
+		if objection := s.challenge.objection(&r); (objection == "") != c.counts {
+			t.Errorf("%+v: the objection is %q", c, objection)
+		}
 	}
 }

@@ -77,6 +77,14 @@ func has(r *run.Result, kinds ...faults.Kind) bool {
 	return slices.ContainsFunc(r.Plan.Faults, func(e faults.Entry) bool { return slices.Contains(kinds, e.Fault.Kind()) })
 }
 
+// driftsBefore reports whether a drift beyond a bound begins before an instant.
+func driftsBefore(r *run.Result, at sim.Time, boundPPM int64) bool {
+	return slices.ContainsFunc(r.Plan.Faults, func(e faults.Entry) bool {
+		drift, ok := e.Fault.(faults.ClockDrift)
+		return ok && e.At < at && max(drift.PPM, -drift.PPM) > boundPPM
+	})
+}
+
 func violates(property string) func(*run.Result) bool {
 	return func(r *run.Result) bool { return violation(r, property) != nil }
 }

@@ -41,7 +41,7 @@ var trials = map[string]struct {
 	"two-holders": {lastRun(hasTwoHolders), []string{
 		"skew c1 rate 0.5; request c1 acquire: {lock: l1}; wait 500ms; split c1; request c2 acquire: {lock: l1}",
 		"request c1 acquire: {lock: l1}; wait 500ms; pause c1; request c2 acquire: {lock: l1}",
-	}, "heal; crash N; restart N; crash c1; skew N rate 2; skew C rate 0.96; skew N step 1s; fire N; request C release: {lock: l1}; wait 300ms"},
+	}, "heal; crash N; restart N; crash c1; skew N rate 2; skew C rate 0.96; skew N rate 1.001; skew N step 1s; fire N; request C release: {lock: l1}; wait 300ms"},
 	"figure-8": {lastRun(overwritesCommitted), []string{
 		"split n1; request c1 put: {key: x, value: V}; until n3 raft.role leader; split n3; until n1 raft.commit 2; split n1",
 	}, "heal; crash N; restart N; pause N; drop N; wait 30ms"},

@@ -2,6 +2,7 @@ package engine
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -173,14 +174,23 @@ func blocksCommit(p played) bool {
 	return false
 }
 
-// "Use clock skew to get c1 and c2 into the critical section together, without a pause or an early timer."
+// "Make a clock more than 5% fast or slow, and then get c1 and c2 into the critical section together, without a pause or an early timer."
 func hasTwoHolders(p played) bool {
 	for x := range p.pictures {
 		if x.fields[sim.Client(1)]["section"].Text != "" && x.fields[sim.Client(2)]["section"].Text != "" {
-			return p.uses("rate") && !p.uses("pause") && !p.uses("fire")
+			return p.skewsBefore(x.At) && !p.uses("pause") && !p.uses("fire")
 		}
 	}
 	return false
+}
+
+// skewsBefore reports whether a move before an instant sets a clock's rate below 0.95 or above 1.05.
+func (p played) skewsBefore(at sim.Time) bool {
+	return slices.ContainsFunc(p.moves, func(m handMove) bool {
+		_, number, _ := strings.Cut(m.text, " rate ")
+		rate, err := strconv.ParseFloat(number, 64)
+		return err == nil && m.at < at && (rate < 0.95 || rate > 1.05)
+	})
 }
 
 // "Get a committed entry overwritten."
