@@ -83,3 +83,50 @@ func TestBackupIgnoresOvertakenWrite(t *testing.T) {
 		wantValue(t, p, n1, "new")
 	}))
 }
+
+func TestOnlyWritesThatTheSurvivorNeverExecutedAreDiscarded(t *testing.T) {
+	n1, n2 := sim.Server(1), sim.Server(2)
+	type put struct {
+		to         sim.NodeID
+		process, n int
+		value      string
+	}
+	red, retry, blue := put{n1, 1, 1, "red"}, put{n2, 1, 1, "red"}, put{n1, 1, 3, "blue"}
+	for name, c := range map[string]struct {
+		split []put
+		want  string
+	}{
+		"a retry of a write that is overwritten": {[]put{retry, blue}, ""},
+		"a write before a later request":         {[]put{{n2, 1, 2, "green"}, blue}, "green"},
+		"a write before another's retry":         {[]put{{n2, 2, 1, "green"}, retry}, "green"},
+	} {
+		w := world(2, func(p *sim.Proc) {
+			send := func(x put) {
+				req := &kv.Request{Process: x.process, N: x.n, Op: ops.Op{Kind: ops.Put, Key: "x", Value: x.value}}
+				if r, ok := sim.Call[*kv.Reply](p, x.to, req, time.Second); !ok || r.Status != kv.Done {
+					t.Errorf("%s: %v is not acknowledged", name, x)
+				}
+			}
+			send(red)
+			p.Sleep(time.Second)
+			for _, x := range c.split {
+				send(x)
+			}
+			p.Sleep(2 * time.Second)
+		})
+		var heal func()
+		w.At(sim.Time(100*time.Millisecond), func(w *sim.World) {
+			heal = w.Disturb(sim.LinkRule{Cut: true, Groups: [][]sim.NodeID{{n1}, {n2}}})
+		})
+		w.At(sim.Time(2*time.Second), func(*sim.World) { heal() })
+		w.RunClients(sim.Time(10 * time.Second))
+		got := ""
+		for _, r := range server(w, 2).Discarded() {
+			got += r.Entry.Value
+		}
+		if got != c.want {
+			t.Errorf("%s: n2 has discarded %q, want %q", name, got, c.want)
+		}
+		w.Close()
+	}
+}
