@@ -79,6 +79,7 @@ func TestSweepThePageLosesNoWork(t *testing.T) {
 		{"front page", frontPageKeepsMoves},
 		{"lesson", lessonKeepsFirstAnswers},
 		{"released progress", releasedProgressOpens},
+		{"other progress", otherProgressReplacesNoAnswer},
 		{"present", slidesShareTheCursor},
 		{"phone", phoneKeepsControlsInView},
 		{"keys", arrowsNeedNoClick},
@@ -198,6 +199,37 @@ func releasedProgressOpens(s student) {
 	s.clicks("nav a", "Lessons")
 	s.shows(".card[href$='name=short']", "1 of 2 right")
 	s.shows(".card[href$='name=fencing']", "started")
+}
+
+func otherProgressReplacesNoAnswer(s student) {
+	const stored = `JSON.parse(localStorage.getItem('distsim.progress.1')).lessons.short`
+	store := func(result string) {
+		s.eval(`localStorage.setItem('distsim.progress.1', %q)`, `{"version":2,"lessons":{"short":`+result+`}}`)
+	}
+	s.open("#/scenarios")
+	s.eval("localStorage.clear()")
+	defer s.eval("localStorage.clear()")
+	s.open("#/lesson?name=short")
+	s.sees(".choice button", "one")
+	store(`{"questions":1,"right":0,"done":false,"answers":"a"}`) // as another tab does
+	s.clicks(".choice button", "one")
+	s.sees(".choice button", "two")
+	if got := s.eval("%s.answers", stored); got != "a" {
+		s.Errorf("the stored answers are %q, want the other tab's", got)
+	}
+
+	store(`{"questions":2,"right":1,"done":true}`)
+	s.open("#/lessons")
+	s.shows(".card[href$='name=short']", "1 of 2 right")
+	s.eval(`(chooser => {
+		const chosen = new DataTransfer();
+		chosen.items.add(new File([%q], 'progress.json'));
+		chooser.files = chosen.files;
+		chooser.dispatchEvent(new Event('change'));
+	})(document.querySelector('input[type=file][accept=".json"]'))`,
+		`{"version":2,"lessons":{"short":{"questions":1,"right":1,"done":true},"fencing":{"questions":1,"right":0,"done":false}}}`)
+	s.shows(".card[href$='name=fencing']", "started")
+	s.shows(".card[href$='name=short']", "1 of 2 right")
 }
 
 func slidesShareTheCursor(s student) {

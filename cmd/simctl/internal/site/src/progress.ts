@@ -41,11 +41,19 @@ function encoded(): string {
 export function enter(name: string, result: Result): void {
   const old = results().get(name);
   if (old?.done && (!result.done || result.questions === old.questions)) return;
-  if (old && !result.done && result.questions < old.questions) return; // another tab, or a file, is behind
+  if (old && !continues(result, old)) return; // another tab, or a file, is behind or has other answers
   known.set(name, { ...result });
   try {
     localStorage.setItem(key, encoded());
   } catch { /* it can still be saved as a file */ }
+}
+
+// continues reports whether a result has all answers of an older one. A finished lesson may have lost questions since.
+function continues(result: Result, old: Result): boolean {
+  const added = result.questions - old.questions;
+  if (added < 0 ? !result.done : result.right > old.right + added) return false;
+  const answers = (result.answers ?? "").split(",");
+  return (old.answers ?? "").split(",").every((tries, i) => (answers[i] ?? "").startsWith(tries));
 }
 
 // triesOf are the choices that the student has tried for a question, in order. It is empty if they were not recorded.
@@ -65,7 +73,9 @@ export function progressFile(engine: Engine, loaded: () => void): HTMLElement {
   const read = async (file: File) => {
     if (file.size > largestFile) throw new Error("over 1 MiB, too large for a progress file");
     const state = await engine.ask<State>({ op: "state", text: await file.text() });
-    for (const [name, result] of Object.entries(state.lessons)) enter(name, result);
+    for (const [name, result] of Object.entries(state.lessons)) {
+      if (result.questions >= (results().get(name)?.questions ?? 0)) enter(name, result);
+    }
     loaded();
   };
   const chooser = h("input", { type: "file", accept: ".json", hidden: true, onchange: () => {
