@@ -87,10 +87,11 @@ func TestThePictureEqualsTheStepper(t *testing.T) {
 			if !hasLog && (name == "raft" || name == "figure-8") {
 				t.Error("no log is drawn")
 			}
+			snapshots := 0
 			for i, record := range samples {
 				do("to #%d", record.Seq)
-				if messages[i] == nil { // a step of the summary has a diagram, and no snapshot
-					continue
+				if len(nodes[i]) == 0 {
+					t.Errorf("no node is drawn at #%d", record.Seq)
 				}
 				for _, n := range nodes[i] {
 					printed := do("show %s", n.Name)
@@ -98,7 +99,13 @@ func TestThePictureEqualsTheStepper(t *testing.T) {
 						t.Errorf("%q differ:\n%+v\n%s", differences, n, printed)
 					}
 				}
-				compareMessages(p, r.Result.Trace, messages[i], do("messages"))
+				if messages[i] != nil { // the diagram of a step has its own messages, and not those in flight
+					snapshots++
+					compareMessages(p, r.Result.Trace, messages[i], do("messages"))
+				}
+			}
+			if snapshots == 0 {
+				t.Errorf("the messages are compared at none of %d instants", len(samples))
 			}
 		})
 	}
