@@ -228,7 +228,7 @@ func otherProgressReplacesNoAnswer(s student) {
 		chooser.dispatchEvent(new Event('change'));
 	})(document.querySelector('input[type=file][accept=".json"]'))`,
 		`{"version":2,"lessons":{"short":{"questions":1,"right":1,"done":true},"fencing":{"questions":1,"right":0,"done":false}}}`)
-	s.shows(".card[href$='name=fencing']", "started")
+	s.sees(".card[href$='name=fencing']", "started")
 	s.shows(".card[href$='name=short']", "1 of 2 right")
 }
 
