@@ -164,7 +164,7 @@ func (g *grower) reseed() bool {
 		g.ration(&p, 8)
 	}
 	if g.endsEarly() {
-		ask.Records = min(1000<<g.below(4), x.best.Seen.Records)
+		ask.Records = min(1000<<g.below(4), max(x.best.Seen.Records, 2000))
 	} else {
 		p.MaxChaos = g.unit << (2 + g.below(3))
 	}
