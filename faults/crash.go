@@ -35,7 +35,7 @@ func CrashAt(node sim.NodeID, effect int) Crash {
 
 func (Crash) Kind() Kind       { return "crash" }
 func (f Crash) String() string { return spell(f) }
-func (f Crash) tells() string  { return people(f.Target.Known()) + verb(f.Target, " crashes", " crash") }
+func (f Crash) tells() string  { return subject(f.Target, " crashes", " crash") }
 
 func (f Crash) visit(v fieldVisitor) Fault {
 	v.Target(&f.Target)

@@ -38,6 +38,14 @@ func people(ids []sim.NodeID) string {
 	return english.And(names)
 }
 
+// subject names a target at the beginning of a sentence, with the verb for one or for many.
+func subject(t Target, one, many string) string {
+	if t.Who == Region {
+		return "the region " + t.Region + " with " + people(t.Known()) + one
+	}
+	return people(t.Known()) + verb(t, one, many)
+}
+
 // verb agrees with a target.
 func verb(t Target, one, many string) string { return english.Agree(len(t.Known()), one, many) }
 

@@ -156,7 +156,11 @@ func victims(f Fault) (nodes []sim.NodeID) {
 
 // Forget is f with its symbolic targets to be resolved again: was is dropped.
 func Forget(f Fault) Fault {
-	return f.visit(aims(func(t *Target) { t.Was = nil }))
+	return f.visit(aims(func(t *Target) {
+		if t.Who != Region { // which always means the same servers
+			t.Was = nil
+		}
+	}))
 }
 
 // Retarget is f with another target, if it has exactly one.
@@ -188,7 +192,12 @@ func (r renamer) nodes(ids []sim.NodeID) (out []sim.NodeID) {
 	return out
 }
 
-func (r renamer) Target(t *Target) { t.Nodes, t.Was = r.nodes(t.Nodes), r.nodes(t.Was) }
+// Target leaves a region its servers.
+func (r renamer) Target(t *Target) {
+	if was := r.nodes(t.Was); t.Who != Region {
+		t.Nodes, t.Was = r.nodes(t.Nodes), was
+	}
+}
 
 func (r renamer) Nodes(_ string, ids *[]sim.NodeID) { *ids = r.nodes(*ids) }
 

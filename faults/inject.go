@@ -42,7 +42,7 @@ func (m Model) Delays(net sim.NetConfig, disk sim.DiskConfig) kernel.Delays {
 // byName is the entry with the nodes that its symbolic targets have meant, so that it waits for no role.
 func (e Entry) byName() Entry {
 	e.Fault = e.Fault.visit(aims(func(t *Target) {
-		if len(t.Was) > 0 {
+		if len(t.Was) > 0 && t.Who != Region {
 			*t = On(t.Was...)
 		}
 	}))

@@ -20,7 +20,7 @@ func (Isolate) Kind() Kind       { return "isolate" }
 func (f Isolate) String() string { return spell(f) }
 func (f Isolate) tells() string {
 	other := either(f.Clients || slices.ContainsFunc(f.Target.Known(), sim.NodeID.IsServer), "other ", "")
-	return people(f.Target.Known()) + verb(f.Target, " is", " are") + " isolated from the " + other + either(f.Clients, "nodes", "servers")
+	return subject(f.Target, " is", " are") + " isolated from the " + other + either(f.Clients, "nodes", "servers")
 }
 
 func (f Isolate) visit(v fieldVisitor) Fault {
@@ -40,6 +40,10 @@ func (f Isolate) blocked(s *arena) error {
 
 func (f Isolate) apply(s *arena) func() {
 	victims := f.Target.Known()
+	if f.Target.Who == Region {
+		elsewhere := func(id sim.NodeID) bool { return s.world.Trace().Regions[id] != f.Target.Region }
+		victims = slices.Concat(victims, slices.DeleteFunc(s.world.Clients(), elsewhere))
+	}
 	rest := others(s.world, victims, f.Clients)
 	return s.world.Disturb(sim.LinkRule{Groups: [][]sim.NodeID{victims, rest}, Cut: true, Hit: s.hit()})
 }

@@ -18,7 +18,7 @@ type Pause struct {
 func (Pause) Kind() Kind       { return "pause" }
 func (f Pause) String() string { return spell(f) }
 func (f Pause) tells() string {
-	return people(f.Target.Known()) + verb(f.Target, " is paused", " are paused")
+	return subject(f.Target, " is paused", " are paused")
 }
 
 func (f Pause) visit(v fieldVisitor) Fault {

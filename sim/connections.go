@@ -44,6 +44,7 @@ type connectionRule struct {
 }
 
 func (w *World) intercept(rule guests.ConnectionRule) (end func()) {
+	w.changeFaults()
 	c := &w.net.connections
 	r := &connectionRule{ConnectionRule: rule, text: lowerASCII([]byte(rule.Contains)), fault: w.cause}
 	r.links = LinkRule{Type: r.Type, from: w.members(nodeIDs(r.From), len(w.all)), to: w.members(nodeIDs(r.To), len(w.all))}
@@ -66,6 +67,7 @@ func (w *World) endConnectionRule(r *connectionRule) {
 	if i < 0 {
 		return
 	}
+	w.changeFaults()
 	c.rules = slices.Delete(c.rules, i, i+1)
 	if c.taken[r.flow] == r && r.Treatment == guests.Hold {
 		delete(c.taken, r.flow)

@@ -66,6 +66,7 @@ func (w *World) DisturbDisk(id NodeID, r DiskRule) (end func()) {
 	m, rule := w.mustMachine(id), &r
 	rule.world, rule.disk = w, &m.disk
 	m.disk.age(w.now)
+	w.changeFaults()
 	m.disk.rules.list = append(m.disk.rules.list, rule)
 	w.diskRules++
 	w.watches.active = true // steps that a read error ends need the careful way
@@ -75,6 +76,7 @@ func (w *World) DisturbDisk(id NodeID, r DiskRule) (end func()) {
 			return
 		}
 		m.disk.age(w.now)
+		w.changeFaults()
 		rules.list = slices.DeleteFunc(rules.list, func(x *DiskRule) bool { return x == rule })
 		w.diskRules--
 		w.heals(m)

@@ -55,7 +55,7 @@ func (w *World) leaveDisturbed(m, dst *machine, s *messageStream, o *outgoing) {
 
 // transmit is launch on a link where something may happen to a message in flight.
 func (w *World) transmit(m, dst *machine, s *messageStream, o *outgoing, copy uint8, fate Fate, due Time) {
-	if due-w.now > Time(w.net.cfg.Latency.Max()) {
+	if late := due - w.now - Time(w.net.cfg.Latency.Max()); late > 0 && late > w.usualDelay(m, dst) {
 		w.noteMissed(m.id, o.to, due)
 	}
 	if ev := w.launch(m, o, s.k, copy, fate, due); ev != nil && !w.net.freeFlight {

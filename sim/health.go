@@ -9,9 +9,10 @@ import (
 
 // health remembers when disturbances ended. It is not part of the trace.
 type health struct {
-	nodes  []nodeHealth  // by machine.index
-	ended  []endedRule   // oldest first
-	chosen []chosenFault // the latest of each link and disk
+	nodes   []nodeHealth  // by machine.index
+	ended   []endedRule   // oldest first
+	chosen  []chosenFault // the latest of each link and disk
+	changed Time          // see kernel.World.FaultsChanged
 }
 
 // A chosenFault is a loss or a long delay that a Chooser has decided on, such as the override of a plan. That of a sync
@@ -59,7 +60,7 @@ func (w *World) HealthySince(nodes ...NodeID) Time {
 		return Never
 	}
 	for _, r := range w.net.rules {
-		if w.coversAny(r, nodes) {
+		if !r.Usual && w.coversAny(r, nodes) {
 			return Never
 		}
 	}
@@ -111,6 +112,8 @@ func (s internals) LastMissed(id uint32) int64 {
 
 // noteChosen notes a chosenFault.
 func (w *World) noteChosen(from, to NodeID, until Time) {
+	w.changeFaults()
+	w.health.changed = max(w.health.changed, until)
 	if !w.startup.Rules.Has(semantics.OverriddenHealth) {
 		return
 	}

@@ -12,9 +12,11 @@ func (w *World) Lookahead(goOn func() (keep bool)) {
 	trace, now, events := w.trace.share(), w.now, w.events
 	ops, reached, violated := slices.Clone(w.ops), maps.Clone(w.reached), len(w.violated)
 	restoreLives := w.saveLives()
+	resumeGaps := w.suspendGaps()
 	keep := goOn()
 	w.trace.shared = trace.shared // an enclosing Lookahead still has its copy
 	if keep {
+		resumeGaps()
 		return
 	}
 	for _, v := range w.violated[violated:] {

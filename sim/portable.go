@@ -35,7 +35,7 @@ func (f *Field) UnmarshalBinary(b []byte) error {
 // TraceOf rebuilds a trace, such as one that another process has sent. It takes the exported fields from of, and adds
 // the records, if the original kept any.
 func TraceOf(of *Trace, records []Record) *Trace {
-	t := &Trace{Names: of.Names, Walls: of.Walls, Struck: of.Struck, Erased: of.Erased, NodeNames: of.NodeNames, Date: of.Date, Snapshots: of.Snapshots, Packets: of.Packets}
+	t := &Trace{Names: of.Names, Walls: of.Walls, Struck: of.Struck, Erased: of.Erased, NodeNames: of.NodeNames, Regions: of.Regions, Date: of.Date, Snapshots: of.Snapshots, Packets: of.Packets}
 	for _, r := range records {
 		t.Add(r)
 	}

@@ -30,6 +30,9 @@ type LinkRule struct {
 	Rate    int64  // bytes per second of each direction of each link; 0: no limit
 	Queue   int    // how many messages may wait for a line of limited Rate
 
+	// Usual makes a Delay part of the network, such as the distance between two regions. It then is no fault.
+	Usual bool
+
 	// Met, if not nil, becomes true once the rule has covered a message: as it left, or
 	// as it would have arrived.
 	Met *bool
@@ -85,6 +88,9 @@ func (w *World) Disturb(r LinkRule) (end func()) {
 		}
 	}
 	rule := &r
+	if !r.Usual {
+		w.changeFaults()
+	}
 	w.net.rules = append(w.net.rules, rule)
 	w.net.rulesChanged(w.chooser)
 	wall := w.noteWall(rule)
@@ -92,6 +98,7 @@ func (w *World) Disturb(r LinkRule) (end func()) {
 		if !slices.Contains(w.net.rules, rule) {
 			return
 		}
+		w.changeFaults()
 		w.trace.mended(wall, w.now)
 		w.health.ended = append(w.health.ended, endedRule{rule, w.now})
 		w.net.rules = slices.DeleteFunc(w.net.rules, func(x *LinkRule) bool { return x == rule })

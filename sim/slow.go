@@ -28,6 +28,7 @@ type slowness struct {
 // time.
 func (w *World) Slow(id NodeID, by Dist, name string) (end func()) {
 	m, rule := w.mustMachine(id), &slowness{by, hashName(name)}
+	w.changeFaults()
 	m.slow = append(m.slow, rule)
 	w.slowRules++
 	w.watches.active = true // steps that take time go the careful way
@@ -35,6 +36,7 @@ func (w *World) Slow(id NodeID, by Dist, name string) (end func()) {
 		if !slices.Contains(m.slow, rule) {
 			return
 		}
+		w.changeFaults()
 		m.slow = slices.DeleteFunc(m.slow, func(x *slowness) bool { return x == rule })
 		w.slowRules--
 		w.heals(m)

@@ -153,6 +153,7 @@ type Trace struct {
 	kept        kept   // every record, when the configuration asks for it
 
 	NodeNames map[NodeID]string // of named servers and of the auditor
+	Regions   map[NodeID]string // of the nodes that a test has put into one
 	Date      time.Time         // as in Config
 
 	// Snapshots say what guests were waiting for, in order. Only a run that keeps its records has any.

@@ -69,6 +69,13 @@ type World[Node any] interface {
 	// ShowHistory has sim.World.History return another history, until it is called with nil. The run must be over.
 	ShowHistory(func() []history.Op)
 
+	// FaultsChanged is when a fault has last begun or ended, as a sim.Time. It is in the future while an override delays a message.
+	FaultsChanged() int64
+
+	// Condition is that of a node, and Link that of the way from one to another.
+	Condition(id uint32) Condition
+	Link(from, to uint32) Condition
+
 	// LastMissed is when a message from or to a node was last lost, or due after a delay. It is a sim.Time.
 	LastMissed(id uint32) int64
 
@@ -96,6 +103,16 @@ type World[Node any] interface {
 	// TypeHash is the hash of one of the trace's names. Unlike the index, it is the same in all runs.
 	TypeHash(name int32) uint64
 }
+
+// A Condition is what the faults in force make of a node or a link.
+type Condition uint8
+
+// The conditions. A client that has exited is healthy.
+const (
+	Healthy  Condition = iota
+	Out                // down, paused or cut
+	Impaired           // under any other fault, except those of clocks
+)
 
 // A Monitor looks for mistakes in the code of nodes.
 type Monitor[Node any] interface {

@@ -2,6 +2,7 @@ package run
 
 import (
 	"cmp"
+	"distsim/internal/check/outage"
 	"fmt"
 	"time"
 
@@ -50,6 +51,8 @@ type request struct {
 
 // An attempt runs a request in one world. It never starts another attempt; see Trial.
 type attempt struct {
+	outages *outage.Watch // nil: they are not measured
+
 	request
 
 	guard     guard
@@ -256,6 +259,9 @@ func (t *attempt) build() error {
 	if t.setup.Err != nil {
 		return t.setup.Err
 	}
+	if err := t.watchService(); err != nil {
+		return err
+	}
 	t.programs = t.declaredPrograms()
 	t.watchFaults()
 	t.watchPorts()
@@ -293,7 +299,7 @@ func (t *attempt) build() error {
 		model.Long = max(model.Long, t.system.Recovery.Longest)
 	}
 	t.installed, t.model = installed, model
-	t.checkModel(entries)
+	t.checkModel(faults.WithRegions(entries, w))
 	return nil
 }
 
@@ -340,6 +346,9 @@ func (t *attempt) install(listed []faults.Entry) (*faults.Installed, error) {
 		return faults.InstallEpisodes(&t.system.Recovery, t.world, listed, t.system.Model, t.silence)
 	case !t.drawn || t.checks.Learning != nil || t.checks.ProbeIsUnfit():
 		return faults.Install(t.world, listed)
+	}
+	if losses := t.losses(); losses != nil && t.opt.Excerpt == nil {
+		return faults.Install(t.world, losses)
 	}
 	if x := t.opt.Excerpt; x != nil {
 		return x.Generate(t.modelOf(x.Seed), t.world, t.system.Chaos)

@@ -8,6 +8,7 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/advice"
+	"distsim/internal/check/outage"
 	"distsim/internal/check/witness"
 	"distsim/internal/doubt"
 	"distsim/internal/evidence"
@@ -38,6 +39,9 @@ type Coverage struct {
 	// NeverServedAgain counts the runs of handlers that pass, but end with an outage: after a generated fault no operation
 	// has succeeded, not even one that met no fault.
 	NeverServedAgain int `json:"never_served_again,omitempty"`
+
+	// Service has the latencies and the longest outage of a test. Its JSON is stable, but its type is not part of the API.
+	Service *outage.Service `json:"service,omitempty"`
 
 	// Doubts are those that single runs have raised, and Accepted the names that the test accepts. Their JSON is stable,
 	// but their types are not part of the API.
@@ -121,6 +125,9 @@ func (t *attempt) coverage(h []history.Op) *Coverage {
 	disturbedHandlers := t.drawn && len(t.world.Internals().Guests()) == 0 && sum(c.Faults, anyKind).Struck > 0
 	if disturbedHandlers && t.complete && c.NeedsSuccess && !c.explained && t.neverServedAgain() {
 		c.NeverServedAgain = 1
+	}
+	if t.outages != nil && len(h) > 0 {
+		c.Service = outage.ServiceOf(h, t.outages.Longest, t.plan.Seed)
 	}
 	c.Overlapped = overlapped(h)
 	c.marks(t.world, t.system.Marks)
@@ -241,6 +248,7 @@ func (c *Coverage) Add(other *Coverage) {
 	}
 	c.Operations += other.Operations
 	c.Overlapped += other.Overlapped
+	c.Service = c.Service.Add(other.Service)
 	c.NeverServedAgain += other.NeverServedAgain
 	c.Starved += other.Starved
 	c.Episodes += other.Episodes

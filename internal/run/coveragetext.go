@@ -52,6 +52,9 @@ func (c *Coverage) Lines() []string {
 	if c.Operations > 0 {
 		add("operations", c.operations())
 	}
+	if c.ProbeRuns < c.Operations {
+		add("latency", c.Service.Lines()...)
+	}
 	add("matrix", c.Matrix.Lines()...)
 	for _, seed := range c.Partial {
 		add("", fmt.Sprintf("seed %d was stopped early, after the checks of its faults so far", seed))

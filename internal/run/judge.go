@@ -39,6 +39,9 @@ func (t *attempt) judge() (err error) {
 		return err
 	}
 	t.judgeProgress()
+	if t.outages != nil {
+		t.outages.Finish()
+	}
 	t.judgeAudit()
 	t.judgeExceptions()
 	t.judgeMessages()

@@ -40,15 +40,22 @@ func (t *attempt) core() bool {
 	return t.awaitStarts() && t.askCore()
 }
 
+// coreGroups are the servers that the service needs in this world.
+func (t *attempt) coreGroups() []faults.Group {
+	groups := t.system.Progress.Core
+	if more := t.facts().MoreHealthy; more != 0 {
+		groups = slices.Clone(groups)
+		groups[len(groups)-1].Well += more
+	}
+	return groups
+}
+
 // askCore leaves some servers healthy, and reports whether they answer.
 func (t *attempt) askCore() bool {
 	promise := *t.system.Progress
 	facts := t.facts()
 	facts.NoPowerLoss = facts.NoPowerLoss && t.rules.Has(semantics.LivenessWithinModel)
-	if facts.MoreHealthy != 0 {
-		promise.Core = slices.Clone(promise.Core)
-		promise.Core[len(promise.Core)-1].Well += facts.MoreHealthy
-	}
+	promise.Core = t.coreGroups()
 	if t.opt.Shortcuts.AllHealthy {
 		promise.Core = faults.AnyOf(t.world.ServerCount())
 	}

@@ -17,6 +17,9 @@ func (t *Trial) schedules() schedule.Schedules {
 	p, o := &t.plan, &t.opt
 	listed := p.Faults != nil || p.Overrides != nil || p.Reseed != nil || p.Expect != nil
 	steered := o.Chooser != nil || o.Explore != nil || o.Excerpt != nil
+	if len(t.system.Service.Regions.Nodes) > 0 { // a schedule knows only the latency of the network
+		return ""
+	}
 	if listed || steered || t.settings.Age > 0 || t.settings.WarmUp > 0 || !t.rules.Has(semantics.LongLatencies) {
 		return ""
 	}

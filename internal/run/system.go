@@ -97,6 +97,7 @@ type System struct {
 
 	// These are not part of the API.
 	Settings   settings.Settings
+	Service    Service
 	Own        bool       // a test has built it from its own nodes and properties, so each of those is meant to be exercised
 	Doubts     doubt.List // about its settings, for every run
 	Recovery   recovery.Checks

@@ -625,6 +625,11 @@ const (
 	//  - before: passes
 	//  - since: violates `serves-clients`
 	SlowAudits Rule = 8
+
+	// StallsAreOutages: the time in which a clock drifts or a disk has a long queue, for `MaxStall` in `protocoltest`
+	//  - before: does not count
+	//  - since: counts, as for any [outage](availability.md#what-an-outage-is)
+	StallsAreOutages Rule = 8
 )
 
 // Handlers, since version 8.

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"distsim/internal/check/outage"
 	"distsim/internal/evidence"
 	"distsim/internal/plan/settings"
 	"distsim/internal/semantics"
@@ -69,7 +70,10 @@ func (s *stallWatch) ask(client sim.NodeID, symptom string, excused func() bool)
 		if s.abandoned || excused() {
 			return false
 		}
-		healthy := w.HealthySince(slices.Concat(w.Servers(), w.Clients())...)
+		healthy := outage.Since(w)
+		if !applies(w, semantics.StallsAreOutages) {
+			healthy = w.HealthySince(slices.Concat(w.Servers(), w.Clients())...)
+		}
 		if since := max(began, healthy); w.Now()-since >= sim.Time(s.limit) {
 			s.stall = stallOf(w, client, symptom, since, s.limit, "the audit succeeded once the clients had ended")
 			s.recovered = slices.ContainsFunc(w.PeekHistory(), func(op history.Op) bool {

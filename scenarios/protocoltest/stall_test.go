@@ -96,6 +96,20 @@ func TestSlowAuditExcusesNoStall(t *testing.T) {
 	}
 }
 
+func TestADriftingClockExcusesNoStall(t *testing.T) {
+	l := lockThat(func(_ *lockServer, now time.Duration, _ int) bool { return now > 2*leaseTime && now < 40*leaseTime })
+	drift := []faults.Entry{{Fault: faults.ClockDrift{Target: faults.On(sim.Server(1)), PPM: 1}}}
+	semanticstest.Sides(t, semantics.StallsAreOutages, false, true, func(version int) bool {
+		cfg := l.Config().WithClockSkew(1, 0)
+		cfg.Chaos = 100 * leaseTime
+		o, err := simtest.Replay(cfg, faults.Plan{Seed: 1, Semantics: version, Faults: drift}, l.Build)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return o.Failed() && o.Findings[0].Property == "serves-clients"
+	})
+}
+
 // deaf ignores all messages for some time after it has first heard from the audit.
 type deaf struct {
 	sim.Node

@@ -18,7 +18,7 @@ import (
 )
 
 // withAnySystem are the fields that take effect beside Config.System.
-var withAnySystem = strings.Fields("Seeds Parallel KeepGoing Accept AllowNoSuccess Date FileSystem Demand FreezeCheck System Params Repeat Hang Records")
+var withAnySystem = strings.Fields("Seeds Parallel KeepGoing Accept AllowNoSuccess Date FileSystem Demand FreezeCheck System Params Repeat Hang Records MaxOutage Regions")
 
 // setAny gives a field some value that is not zero.
 func setAny(v reflect.Value) {

@@ -97,6 +97,7 @@ func (c resolved) measurable(build func(w *sim.World)) timescale.Test {
 		Build: func(w *sim.World) {
 			add(build, w)
 			c.addProbe(w)
+			_ = c.Regions.Install(w, false) // the first real run reports the error
 		},
 		Setup: c.Setup, Audit: c.Audit, Hang: c.Hang, Scripted: c.Script != nil, AllowNoSuccess: c.AllowNoSuccess,
 		OneOfMany: c.measured != nil && c.measured.ofInput, GivesUp: c.patience.note,

@@ -18,6 +18,8 @@ type resolved struct {
 	guessesQuiet     bool // Quiet was zero
 	repeatsByDefault bool // Repeat was zero
 
+	setsMost bool // the user, and not Adapt, has limited the length of faults
+
 	accepted doubt.Accepted // Accept, with the names of AllowNoSuccess and AllowWaiting
 	unused   doubt.List     // the settings that cannot take effect
 
@@ -46,7 +48,7 @@ const (
 
 // complete resolves the Config for one test.
 func (c Config) complete() resolved {
-	r := resolved{Config: c, guessesQuiet: c.Quiet == 0, accepted: c.acceptedDoubts(), unused: c.ignored()}
+	r := resolved{Config: c, guessesQuiet: c.Quiet == 0, setsMost: c.Faults.Most > 0, accepted: c.acceptedDoubts(), unused: c.ignored()}
 	r.AllowNoSuccess, r.AllowWaiting = r.accepted.Has(doubt.NoSuccess), r.accepted.Has(doubt.UnfinishedClients)
 	if r.Seeds == 0 {
 		r.Seeds = defaultSeeds

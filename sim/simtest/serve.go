@@ -29,7 +29,7 @@ func (r *runner) served(t testing.TB) bool {
 	}
 	decode := func(data []byte) (faults.Plan, error) { return r.decode(t, "plan", data) }
 	subject := reduce.Subject{Sizes: r.cfg.sizes(), Run: func(plan faults.Plan, opt run.Options) (*run.Result, error) { return r.answer(t, plan, opt) }}
-	if err := remote.ServeSubject(connections, decode, subject); err != nil {
+	if err := remote.ServeExperiment(connections, decode, subject, r.experiment); err != nil {
 		errorf(t, "simtest: %v", err)
 	}
 	return true

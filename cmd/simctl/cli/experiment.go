@@ -8,7 +8,9 @@ import (
 	"strings"
 
 	"distsim/cmd/simctl/internal/subject"
+	"distsim/faults"
 	"distsim/internal/hunt/engine"
+	"distsim/internal/hunt/experiment"
 	"distsim/scenarios"
 )
 
@@ -43,22 +45,40 @@ func experimentFlags(s *scenarios.Scenario, f *runFlags) error {
 }
 
 func (a *app) showExperiment(r *engine.VaryReport) {
-	a.out.printf("\nMeasured: %s\n", printable(strings.Join(r.Measures, ", ")))
-	t := a.sheet(heading(r)...)
-	columns := len(columnsOf(&r.Rows[0].Spread)) // of the first measure
-	for _, row := range r.Rows {
-		t.row(cells(row, columns, r.Tails)...)
-	}
-	a.out.printf("%s\n", t)
-	if len(r.Measures) > 1 {
-		a.out.printf("%s:\n", r.Measure)
-	}
-	a.plot(r)
+	a.showTable(r.Table(rowVerdict))
 	if r.Threshold != nil {
 		a.out.printf("\n%s\n", thresholdWords(r))
 	}
 	if note := passNote(r); note != "" {
 		a.paragraph(note)
+	}
+}
+
+// testExperiment runs the experiment of a Go test in the process of that test.
+func (a *app) testExperiment(s *subject.Subject, f *runFlags) error {
+	if f.out != "" || f.twice || f.pageAsked || f.opsAsked {
+		return fmt.Errorf("%s is an experiment of many runs, but --out, --html, --history and --check-determinism are for one; select a value of %s", s.Name, s.Experiment.Param)
+	}
+	var params []faults.Param
+	for _, v := range f.set {
+		params = append(params, faults.Param{Name: v.Name, Value: v.Text})
+	}
+	a.env.Notef("running the test for each value of %s", s.Experiment.Param)
+	t, err := s.Experiment.Run(params, uint64(f.seed))
+	if err != nil {
+		return err
+	}
+	v := verdict{reason: "for each value of " + t.Param}
+	if t.Failed {
+		v = verdict{exit: exitUnexpected, reason: "for some value of " + t.Param, hint: "go test shows why"}
+	}
+	return a.conclude(s.Label, v, f.json, t, func() { a.showTable(t) })
+}
+
+func (a *app) showTable(t *experiment.Table) {
+	a.out.printf("\n")
+	for line := range strings.Lines(t.String()) {
+		a.out.printf("%s\n", printable(strings.TrimSuffix(line, "\n")))
 	}
 }
 
@@ -90,57 +110,6 @@ func thresholdWords(r *engine.VaryReport) string {
 	default:
 		return fmt.Sprintf("%s: 0 up to %s=%s, above 0 from %s=%s", r.Measure, r.Param, *t.Zero, r.Param, *t.From)
 	}
-}
-
-// heading names the columns of an experiment. The first measure has all its ranks, the
-// others their p50; a ratio is one figure.
-func heading(r *engine.VaryReport) []any {
-	first := r.Rows[0]
-	out := []any{r.Param, "runs", "never"}
-	_, ranked := first.Ranks()
-	switch {
-	case !ranked:
-		out = append(out, first.Name)
-	case len(first.Others) == 0:
-		out = append(out, "p50", "p99", "max")
-	default:
-		out = append(out, first.Name+" p50", "p99", "max")
-	}
-	for _, m := range first.Others {
-		name := m.Name
-		_, ranked := m.Ranks()
-		if ranked {
-			name += " p50"
-		}
-		out = append(out, name)
-		if ranked && r.Tails {
-			out = append(out, "p99")
-		}
-	}
-	for _, v := range first.Beside {
-		out = append(out, v.Name)
-	}
-	return append(out, "verdict")
-}
-
-// cells are a row of an experiment, under a heading with so many columns for the first
-// measure.
-func cells(row engine.VaryRow, columns int, tails bool) []any {
-	out := []any{row.Value, row.Runs, row.Never}
-	for _, text := range columnsOf(&row.Spread)[:columns] {
-		out = append(out, text)
-	}
-	for i := range row.Others {
-		ranks := columnsOf(&row.Others[i])
-		out = append(out, ranks[0])
-		if _, ranked := row.Others[i].Ranks(); ranked && tails {
-			out = append(out, ranks[1])
-		}
-	}
-	for _, v := range row.Beside {
-		out = append(out, v.Text)
-	}
-	return append(out, rowVerdict(row.Hunt))
 }
 
 // rowVerdict is the verdict on the runs of one row, with the reason if it is unexpected.

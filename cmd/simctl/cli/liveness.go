@@ -49,7 +49,7 @@ func (a *app) showLasso(run *scenarios.Run) {
 	}
 	a.out.printf("\nLivelock: every %v the servers and their messages return to the same state, apart from growing\n"+
 		"terms, with no randomness in between (a lasso; --json prints the state). One cycle of %s:\n",
-		span(time.Duration(l.Lasso.To-l.Lasso.From)), english.Amount(l.Lasso.Events, "event"))
+		engine.Span(time.Duration(l.Lasso.To-l.Lasso.From)), english.Amount(l.Lasso.Events, "event"))
 	o := transcript.Options{Width: a.term.width, Colour: a.term.colour, From: l.Lasso.From + 1, To: l.Lasso.To, Nodes: run.Result.Servers}
 	_ = transcript.Write(a.colored(), run.Result.Trace, o) // the trace has its records, and flush reports a failed write
 }

@@ -322,7 +322,7 @@ func maelstromFacts(r *maelstromReport, v scenarios.Values) []fact {
 	for i := range r.Measures {
 		switch m := &r.Measures[i]; m.Name {
 		case "msgs-per-op":
-			facts = append(facts, fact{"messages", meanText(m) + " per operation, among nodes and services"})
+			facts = append(facts, fact{"messages", engine.MeanText(m) + " per operation, among nodes and services"})
 		case "ok-fraction":
 			if share, ok := m.Mean(); ok {
 				facts = append(facts, fact{"succeeded", fmt.Sprintf("%.4g%% of the operations", float64(int(share*1e4))/100)})
@@ -331,7 +331,7 @@ func maelstromFacts(r *maelstromReport, v scenarios.Values) []fact {
 			// Beside lost values, the time until the others became stable would mislead.
 			if t, ok := m.Ranks(); ok && m.Samples != nil && *m.Samples > 0 && (r.Failure == nil || m.Name == "latency") {
 				label := strings.TrimSuffix(m.Name, "-latency")
-				facts = append(facts, fact{label, fmt.Sprintf("median %s, p99 %s, maximum %s%s", figure(m.Unit, t.P50), figure(m.Unit, t.P99), figure(m.Unit, t.Max),
+				facts = append(facts, fact{label, fmt.Sprintf("median %s, p99 %s, maximum %s%s", engine.Figure(m.Unit, t.P50), engine.Figure(m.Unit, t.P99), engine.Figure(m.Unit, t.Max),
 					map[string]string{"stable": ", until every read has a value"}[label])})
 			}
 		}

@@ -15,11 +15,11 @@ func measuredText(m engine.Measured) string {
 	switch {
 	case m.Quotient != nil:
 		if value, ok := m.Quotient.Float(); ok {
-			return fmt.Sprintf("%s (%d/%d)", decimals(value), m.Num, m.Den)
+			return fmt.Sprintf("%s (%d/%d)", engine.Decimals(value), m.Num, m.Den)
 		}
 	case m.Sampled != nil:
 		if m.Samples > 0 {
-			return fmt.Sprintf("p50 %s, p99 %s, max %s of %s", figure(m.Unit, m.P50), figure(m.Unit, m.P99), figure(m.Unit, m.Max),
+			return fmt.Sprintf("p50 %s, p99 %s, max %s of %s", engine.Figure(m.Unit, m.P50), engine.Figure(m.Unit, m.P99), engine.Figure(m.Unit, m.Max),
 				english.Plural(uint64(m.Samples), "sample"))
 		}
 	case m.Counted != nil:
@@ -27,60 +27,9 @@ func measuredText(m engine.Measured) string {
 			return strconv.FormatInt(*v, 10)
 		}
 	case m.Took.Value != nil:
-		return span(time.Duration(*m.Took.Value))
+		return engine.Span(time.Duration(*m.Took.Value))
 	}
-	return never
-}
-
-// never is a measure that it did not come to.
-const never = "never"
-
-// figure is a value of a measure in its unit; below zero: never.
-func figure(unit engine.Unit, v int64) string {
-	switch {
-	case v < 0:
-		return never
-	case unit == engine.OfCount:
-		return strconv.FormatInt(v, 10)
-	default:
-		return span(time.Duration(v))
-	}
-}
-
-// span is a span of time to a tenth of a millisecond, and below ten milliseconds to a
-// microsecond.
-func span(d time.Duration) string {
-	if d < 10*time.Millisecond {
-		return d.Round(time.Microsecond).String()
-	}
-	return d.Round(100 * time.Microsecond).String()
-}
-
-func decimals(x float64) string { return strconv.FormatFloat(x, 'f', 2, 64) }
-
-// meanText is the mean of a measure, or what a ratio is.
-func meanText(m *engine.Spread) string {
-	switch x, ok := m.Mean(); {
-	case !ok:
-		return never
-	case m.Unit == engine.OfTime:
-		return span(time.Duration(x))
-	default:
-		return decimals(x)
-	}
-}
-
-// columnsOf are the figures of a measure over many runs: its ranks, or what a ratio is.
-func columnsOf(m *engine.Spread) []string {
-	t, ranked := m.Ranks()
-	switch {
-	case m.Runs == 0:
-		return []string{"-", "-", "-"}
-	case ranked:
-		return []string{figure(m.Unit, t.P50), figure(m.Unit, t.P99), figure(m.Unit, t.Max)}
-	default:
-		return []string{meanText(m)}
-	}
+	return engine.Never
 }
 
 // showMeasures prints how measures are spread over the runs. Where there are others
@@ -98,12 +47,12 @@ func (a *app) showMeasures(rep *engine.HuntReport) {
 		m := &rep.Measures[i]
 		row := []any{printable(m.Name), m.Runs, m.Never, "-", "-", "-"}
 		if _, ranked := m.Ranks(); ranked {
-			for j, text := range columnsOf(m) {
+			for j, text := range engine.ColumnsOf(m) {
 				row[3+j] = text
 			}
 		}
 		if more {
-			row = append(row, meanText(m), samplesText(m))
+			row = append(row, engine.MeanText(m), samplesText(m))
 		}
 		t.row(row...)
 	}

@@ -57,7 +57,8 @@ messages within bounds. --set selects its configurations, and --out writes the p
 a smallest failing case.
 
 With --test, or a plan that a test wrote, go test builds and runs the system that the
-test defines with package simtest.
+test defines with package simtest. For a test that calls simtest.Vary, or whose system
+is an experiment, run prints the table and the plot.
 
 run ignores the expect: section of a plan; 'simctl replay' compares with it.
 
@@ -140,6 +141,9 @@ func (a *app) runOnce(name string, f *runFlags) error {
 	plan, err := a.request(name, f)
 	if err != nil {
 		return err
+	}
+	if x := plan.Subject.Experiment; x.Run != nil && f.plan == "" && !f.set.has(x.Param) {
+		return a.testExperiment(plan.Subject, f)
 	}
 	s := plan.Scenario
 	out, err := a.openSide("--out", "raft-57.yaml", f.out, files.Plan, f.json, false)

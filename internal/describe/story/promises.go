@@ -12,6 +12,7 @@ var promises = map[string]string{
 	"sequential":               "all operations fit into one total order that preserves each client's order",
 	"causal":                   "no effect is visible before its cause",
 	"regular":                  "a read returns the last completed write, or a concurrent one",
+	"max-outage":               "while the faults allow service and clients ask, some operation succeeds within Config.MaxOutage",
 	"converges":                "once faults stop, all replicas reach the same state",
 	"monotonic-reads":          "a client never reads an older value than before",
 	"monotonic-writes":         "a client's writes become visible in the order it made them",

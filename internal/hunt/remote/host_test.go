@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"distsim/internal/hunt/experiment"
 	"distsim/internal/shrink/reduce"
 )
 
@@ -53,7 +54,7 @@ func TestAnotherVersionIsRefused(t *testing.T) {
 func TestARequestWithoutAVersionIsRefused(t *testing.T) {
 	simctl, test := net.Pipe()
 	defer simctl.Close()
-	go serve(test, 1, nil, reduce.Subject{})
+	go serve(test, 1, nil, reduce.Subject{}, experiment.Runner{})
 	var r reply
 	in := gob.NewDecoder(simctl)
 	if err := errors.Join(in.Decode(new(hello)), gob.NewEncoder(simctl).Encode(request{Records: true}), in.Decode(&r)); err != nil {

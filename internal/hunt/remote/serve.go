@@ -10,6 +10,7 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/hunt"
+	"distsim/internal/hunt/experiment"
 	"distsim/internal/run"
 	"distsim/internal/shrink/reduce"
 )
@@ -32,6 +33,11 @@ type (
 
 // ServeSubject answers requests on so many connections at once, until the other side hangs up.
 func ServeSubject(connections int, decode Decode, s reduce.Subject) error {
+	return ServeExperiment(connections, decode, s, experiment.Runner{})
+}
+
+// ServeExperiment is ServeSubject for a test that may be an experiment.
+func ServeExperiment(connections int, decode Decode, s reduce.Subject, x experiment.Runner) error {
 	conns := make([]net.Conn, connections)
 	for i := range conns {
 		c, err := net.Dial("unix", os.Getenv(AddressVariable))
@@ -44,17 +50,17 @@ func ServeSubject(connections int, decode Decode, s reduce.Subject) error {
 	errs := make([]error, connections)
 	var wg sync.WaitGroup
 	for i, c := range conns {
-		wg.Go(func() { errs[i] = serve(c, connections, decode, s) })
+		wg.Go(func() { errs[i] = serve(c, connections, decode, s, x) })
 	}
 	wg.Wait()
 	return errors.Join(errs...)
 }
 
 // serve answers one connection.
-func serve(c net.Conn, connections int, decode Decode, s reduce.Subject) error {
+func serve(c net.Conn, connections int, decode Decode, s reduce.Subject, x experiment.Runner) error {
 	gob.Register(value{})
 	in, out := gob.NewDecoder(c), gob.NewEncoder(c)
-	if err := out.Encode(hello{version, connections, s.Sizes != nil}); err != nil {
+	if err := out.Encode(hello{version, connections, s.Sizes != nil, x.Param}); err != nil {
 		return err
 	}
 	requests, over := make(chan request), make(chan struct{})
@@ -77,7 +83,12 @@ func serve(c net.Conn, connections int, decode Decode, s reduce.Subject) error {
 			}
 			continue
 		}
-		r := q.answer(decode, s)
+		var r *reply
+		if q.Experiment != nil {
+			r = q.Experiment.answer(x)
+		} else {
+			r = q.answer(decode, s)
+		}
 		r.CPU = hunt.CPUTime()
 		if err := out.Encode(r); err != nil {
 			return err

@@ -12,6 +12,7 @@ import (
 	fields "distsim/internal/describe/values"
 	"distsim/internal/doubt"
 	"distsim/internal/explain/causes"
+	"distsim/internal/hunt/experiment"
 	"distsim/internal/plan/planerr"
 	"distsim/internal/plan/planfile"
 	"distsim/internal/run"
@@ -38,8 +39,9 @@ const version = self.Version
 // hello is what the test says first, on each connection. Every version must be able to decode it.
 type hello struct {
 	Version     string
-	Connections int  // how many there will be in all
-	Sized       bool // the system has sizes
+	Connections int    // how many there will be in all
+	Sized       bool   // the system has sizes
+	Varies      string // the parameter of its experiment, if it is one
 }
 
 // request is a plan to run, and the options that make sense between processes.
@@ -54,6 +56,8 @@ type request struct {
 	Budget                            checker.Budget
 	Thorough                          bool
 	Excerpt                           *faults.Excerpt
+
+	Experiment *experimentRequest // in place of a plan
 
 	Rank  *rankRequest  // ranks the steps of the plan for Property, instead of running it
 	Sizes *sizesRequest // in place of all the above
@@ -86,9 +90,10 @@ type reply struct {
 	Writes     []write      // with the records
 	Read       fields.Result
 
-	Sizes   [][]faults.Param // in place of all the above, for a sizesRequest
-	Unusual *causes.Unusual  // likewise, for a rankRequest
-	Drawing []byte           // likewise, for Draw
+	Sizes   [][]faults.Param  // in place of all the above, for a sizesRequest
+	Unusual *causes.Unusual   // likewise, for a rankRequest
+	Table   *experiment.Table // likewise, for an experimentRequest
+	Drawing []byte            // likewise, for Draw
 }
 
 // write is the hash of the bytes that a record wrote.
@@ -111,7 +116,7 @@ func requestOf(plan faults.Plan, opt run.Options) (*request, error) {
 		return nil, errors.New("a run in another process cannot be observed")
 	}
 	data, err := planfile.Encode(plan)
-	return &request{version, data, opt.Records, opt.Fingerprint, opt.FreezeCheck, opt.ListOperations, opt.Brief, opt.Property, opt.MaxRecords, opt.MinChaos, opt.Bound, opt.Budget, opt.Thorough, opt.Excerpt, nil, nil, opt.Shortcuts, opt.Fields, opt.Display, false, nil, read, opt.Witnesses, opt.Names, opt.Accept}, err
+	return &request{version, data, opt.Records, opt.Fingerprint, opt.FreezeCheck, opt.ListOperations, opt.Brief, opt.Property, opt.MaxRecords, opt.MinChaos, opt.Bound, opt.Budget, opt.Thorough, opt.Excerpt, nil, nil, nil, opt.Shortcuts, opt.Fields, opt.Display, false, nil, read, opt.Witnesses, opt.Names, opt.Accept}, err
 }
 
 func (r *request) options() run.Options {

@@ -9,9 +9,19 @@ import (
 	"distsim/internal/semantics"
 )
 
+// A Gap is the time since an operation has last succeeded, or a fault has begun or ended. Its times are sim.Times.
+type Gap struct {
+	From  int64
+	Begun bool              // false: it is the start of the run
+	Least int64             // Watch is not called for a shorter one
+	Watch func(served bool) // is called just before a gap ends, by a success or otherwise; may be nil
+}
+
 // A State is how far a world has started. It has only what package sim itself reads or writes.
 type State struct {
 	Rules semantics.Rules // of the plan; the runner sets them
+
+	Gap Gap
 
 	NoTexts bool // records do not have the texts of messages; the runner sets it
 

@@ -17,7 +17,7 @@ type filler struct {
 
 func (f filler) Target(t *faults.Target) {
 	if n := f.take("target"); n != nil {
-		t.Who, t.Nodes = f.target(n)
+		*t = f.target(n)
 	}
 	if n := f.take("with"); n != nil {
 		t.With, _ = faults.ParseWho(f.d.word(n, "with", faults.WhoNames()))
@@ -27,30 +27,33 @@ func (f filler) Target(t *faults.Target) {
 	}
 }
 
-// target reads a symbol, a node or a list of nodes.
-func (f filler) target(n *node) (faults.Who, []sim.NodeID) {
+// target reads a symbol, a region, a node or a list of nodes.
+func (f filler) target(n *node) faults.Target {
 	if n.shape == list {
 		if len(n.items) == 0 {
 			f.d.fail(n, "target is an empty list; name a node")
 		}
-		return 0, f.d.nodes(n, "target")
+		return faults.On(f.d.nodes(n, "target")...)
 	}
 	s, ok := f.d.text(n, "target")
 	if !ok {
-		return 0, nil
+		return faults.Target{}
 	}
 	if who, ok := faults.ParseWho(bare(s)); ok {
-		return who, nil
+		return faults.Aim(who)
+	}
+	if name, is := strings.CutPrefix(s, "region "); is {
+		return faults.InRegion(strings.TrimSpace(name))
 	}
 	if f.d.nodeCalled(bare(s)) != 0 {
-		return 0, []sim.NodeID{f.d.node(n, "target")}
+		return faults.On(f.d.node(n, "target"))
 	}
 	if who := nearest(s, faults.WhoNames()); who != "" {
 		f.d.fail(n, "target is %s; want a node such as n3 or c1, or a symbol: did you mean %s?", show(s), who)
 	} else {
 		f.d.fail(n, "target is %s; want a node such as n3 or c1, or one of %s%s", show(s), strings.Join(faults.WhoNames(), ", "), f.d.orNames())
 	}
-	return 0, nil
+	return faults.Target{}
 }
 
 func (f filler) Nodes(name string, ids *[]sim.NodeID) {

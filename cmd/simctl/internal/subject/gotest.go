@@ -96,7 +96,7 @@ func (k *goTest) setNames() {
 func (k *goTest) attach(host *remote.Host) {
 	e, sc := k.s.Env, k.s.Scenario
 	e.hosts = append(e.hosts, host)
-	k.host = host
+	k.host, k.s.Experiment = host, host.Experiment()
 	sc.Elsewhere, sc.SizesElsewhere, sc.RankElsewhere = host.Run, host.Sizes(), host.Rank
 }
 

@@ -1,0 +1,185 @@
+// Package outage defines an outage, finds the longest one of a run, and checks a bound on it.
+//
+// An outage is a stretch of time in which the faults allow service and do not change, a client asks, and no operation
+// succeeds. A client asks while it has an open operation, and between two that do not succeed. The start of a run,
+// before its first success and its first fault, is no outage.
+//
+// The faults allow service if enough servers are healthy and connected, and all others are down, paused or cut off from
+// them in both directions. A client counts if it is healthy, and connected to each of those servers. Wrong clocks, a long
+// queue at a disk and the usual loss of the network are no excuse.
+//
+// So these are no outages: a time in which only some clients or keys are served, one in which a server or a link between
+// servers is slow, lossy or cut in one direction, and one in which the faults keep changing.
+package outage
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"distsim/internal/evidence"
+	"distsim/internal/text/english"
+	"distsim/internal/text/phrase"
+	"distsim/sim"
+	"distsim/sim/history"
+)
+
+// Property is the name of the bound.
+const Property = "max-outage"
+
+// An Outage is how long one has lasted.
+type Outage struct {
+	Length time.Duration `json:"ns"`
+	Open   bool          `json:"open,omitempty"` // no success has ended it, so it might have lasted longer
+}
+
+// String is its length in words.
+func (o Outage) String() string {
+	text := Rounded(o.Length).String()
+	if o.Open {
+		return "at least " + text
+	}
+	return text
+}
+
+// A Watch follows the outages of one run. With a bound it is an invariant.
+type Watch struct {
+	Longest Outage
+
+	world *sim.World
+	needs Needs
+	bound time.Duration // 0: none
+
+	open      []int // the operations that may reach into the current gap, as indexes of the history
+	seen      int   // how many of the history have been added to those
+	next      sim.Time
+	violation *sim.Violation
+}
+
+// Start watches a world from now on. A bound of 0 is none.
+func Start(w *sim.World, needs Needs, bound time.Duration) *Watch {
+	x := &Watch{world: w, needs: needs, bound: bound}
+	w.Internals().State().Gap.Watch = x.measure
+	if bound > 0 {
+		w.AddInvariant(x)
+	}
+	return x
+}
+
+// Finish measures the outage in which the run ends, and stops watching.
+func (x *Watch) Finish() {
+	if gap := &x.world.Internals().State().Gap; gap.Watch != nil {
+		x.measure(false)
+		gap.Watch = nil
+	}
+	if x.violation != nil {
+		x.world.Report(*x.violation)
+	}
+}
+
+// Name implements sim.Invariant.
+func (*Watch) Name() string { return Property }
+
+// Check implements sim.Invariant. It ends a run soon after its bound is exceeded, and not only when the outage is over.
+func (x *Watch) Check(w *sim.World, _ sim.NodeID) *sim.Violation {
+	const looks = 16 // within one bound
+	if now, gap := w.Now(), &w.Internals().State().Gap; gap.Watch != nil && now-sim.Time(gap.From) > sim.Time(x.bound) && now >= x.next {
+		x.next = now + sim.Time(x.bound/looks)
+		x.measure(false)
+	}
+	return x.violation
+}
+
+// measure looks for an outage in the time since the last success or change of the faults.
+func (x *Watch) measure(served bool) {
+	w := x.world
+	gap, h := &w.Internals().State().Gap, w.PeekHistory()
+	from, now := time.Duration(max(gap.From, w.Internals().FaultsChanged())), time.Duration(w.Now())
+	for ; x.seen < len(h); x.seen++ {
+		x.open = append(x.open, x.seen)
+	}
+	x.open = slices.DeleteFunc(x.open, func(i int) bool { return i >= len(h) || h[i].Setup || endOf(&h[i], now) <= from })
+	if !gap.Begun || len(x.open) == 0 || now-max(from, h[x.open[0]].InvokedAt) <= x.Longest.Length {
+		return
+	}
+	for _, servers := range x.needs.serving(w) {
+		longest := x.longestWait(from, servers)
+		began, ended, client := longest.from, longest.to, longest.client
+		if ended-began <= x.Longest.Length {
+			continue
+		}
+		x.Longest, gap.Least = Outage{ended - began, !served}, int64(ended-began)
+		if x.bound > 0 && ended-began > x.bound && x.violation == nil {
+			x.violation = x.violationOf(began, client, servers)
+		}
+	}
+}
+
+// A wait is a time in which a client is asking.
+type wait struct {
+	from, to time.Duration
+	client   sim.NodeID
+}
+
+// longestWait is the longest time in a gap throughout which some client that can reach the servers is asking.
+func (x *Watch) longestWait(from time.Duration, servers []sim.NodeID) (longest wait) {
+	h, now := x.world.PeekHistory(), time.Duration(x.world.Now())
+	var all []wait
+	failed := map[sim.NodeID]time.Duration{} // when the last operation of a client has ended in vain
+	for _, i := range x.open {
+		op := &h[i]
+		next := wait{max(op.InvokedAt, from), endOf(op, now), sim.Client(op.ID.Client)}
+		if !reaches(x.world, next.client, servers) {
+			continue
+		}
+		if op.ReturnedAt != 0 {
+			next.from, failed[next.client] = min(next.from, cmp.Or(failed[next.client], next.from)), next.to
+		}
+		all = append(all, next)
+	}
+	slices.SortStableFunc(all, func(a, b wait) int { return cmp.Compare(a.from, b.from) })
+	var joined wait
+	for _, next := range all {
+		if joined.client == 0 || next.from > joined.to {
+			joined = next
+		} else if next.to > joined.to {
+			joined.to, joined.client = next.to, next.client
+		}
+		if joined.to-joined.from > longest.to-longest.from {
+			longest = joined
+		}
+	}
+	return longest
+}
+
+// endOf is until when a client has waited for an operation.
+func endOf(op *history.Op, now time.Duration) time.Duration {
+	switch {
+	case op.ReturnedAt != 0 || op.Returned != 0:
+		return op.ReturnedAt
+	case op.Life != nil && op.Life.Ended:
+		return op.Life.EndedAt
+	}
+	return now
+}
+
+func (x *Watch) violationOf(began time.Duration, client sim.NodeID, servers []sim.NodeID) *sim.Violation {
+	const headline = "the service is down for too long"
+	var names []string
+	for _, id := range servers {
+		names = append(names, id.String())
+	}
+	although := english.And(names) + english.Agree(len(names), " was healthy", " were healthy and connected")
+	if len(servers) == x.world.ServerCount() {
+		although = "all servers were healthy"
+	} else if !x.needs.enough(servers) {
+		although = fmt.Sprintf("only the region %s was out (that leaves %s of %d servers)", x.needs.lostRegion(x.world, servers), english.And(names), x.world.ServerCount())
+	}
+	return &sim.Violation{
+		Property: Property, Stalled: true, Nodes: append([]sim.NodeID{client}, servers...),
+		Headline: headline, Evidence: evidence.Symptomf("%s", headline),
+		Detail: fmt.Sprintf("no operation succeeded for more than %v after %s, although %s, and %v was asking",
+			x.bound, phrase.Seconds(sim.Time(began)), although, client),
+	}
+}

@@ -1,0 +1,75 @@
+package sim
+
+import (
+	"slices"
+
+	"distsim/internal/kernel"
+)
+
+// A gap is a stretch of time in which no operation succeeds and no fault begins or ends. Package internal/check/outage
+// decides which gaps are outages.
+
+// endGap must come just before a success, or a change of the faults.
+func (w *World) endGap(served bool) {
+	g := &w.startup.Gap
+	if g.Watch != nil && int64(w.now)-g.From > g.Least {
+		g.Watch(served)
+	}
+	g.From, g.Begun = int64(w.now), true
+}
+
+// suspendGaps has the watch measure the run so far, and then miss what follows until resume is called.
+func (w *World) suspendGaps() (resume func()) {
+	g, watch := &w.startup.Gap, w.startup.Gap.Watch
+	if watch != nil {
+		watch(false)
+	}
+	g.Watch = nil
+	return func() { g.Watch = watch }
+}
+
+// changeFaults must come just before a fault begins or ends.
+func (w *World) changeFaults() {
+	w.endGap(false)
+	w.health.changed = max(w.health.changed, w.now)
+}
+
+func (s internals) FaultsChanged() int64 { return int64(s.w.health.changed) }
+
+func (s internals) Condition(id uint32) kernel.Condition {
+	switch m := s.w.mustMachine(NodeID(id)); {
+	case m.paused || m.stopped || !m.up && (m.id.IsServer() || m.inc > 0 && !m.halted):
+		return kernel.Out
+	case len(m.slow) > 0 || len(m.disk.rules.list) > 0:
+		return kernel.Impaired
+	}
+	return kernel.Healthy
+}
+
+func (s internals) Link(from, to uint32) (c kernel.Condition) {
+	w := s.w
+	a, b := w.mustMachine(NodeID(from)).index, w.mustMachine(NodeID(to)).index
+	if slices.ContainsFunc(w.net.connections.rules, func(r *connectionRule) bool { return r.links.spans(a, b) }) {
+		c = kernel.Impaired
+	}
+	for _, r := range w.net.rules {
+		switch {
+		case r.Usual || !r.spans(a, b):
+		case r.Cut && r.Type == "":
+			return kernel.Out
+		default:
+			c = kernel.Impaired
+		}
+	}
+	return c
+}
+
+// usualDelay is the longest time that the network without faults adds to its latency between two machines.
+func (w *World) usualDelay(a, b *machine) (d Time) {
+	for _, r := range w.net.rules {
+		if r.Usual && r.spans(a.index, b.index) {
+			d += Time(r.Delay.Max())
+		}
+	}
+	return d
+}
