@@ -26,8 +26,9 @@ type document struct {
 	Holds    []string  `json:"holds"` // properties that were kept
 	Open     []string  `json:"open"`  // properties that could not be decided
 	Stories  []summary `json:"stories"`
-	Nodes    []string  `json:"nodes"`   // servers, then clients; numbered from 1 in records
-	Servers  int       `json:"servers"` // how many of the nodes
+	Nodes    []string  `json:"nodes"`             // servers, then clients; numbered from 1 in records
+	Regions  []string  `json:"regions,omitempty"` // of those, if the run has any
+	Servers  int       `json:"servers"`           // how many of the nodes
 	Records  int       `json:"records"`
 	Kinds    []string  `json:"kinds"`
 	Fates    []string  `json:"fates"`
@@ -91,6 +92,9 @@ func pack(r *Run) ([]byte, error) {
 	for i, id := range nodes {
 		index[id], byName[id.String()] = i+1, i+1
 		doc.Nodes = append(doc.Nodes, names.In(id.String()))
+		if t.Regions != nil {
+			doc.Regions = append(doc.Regions, t.Regions[id])
+		}
 	}
 	doc.verdicts(r)
 	doc.summaries(r)

@@ -88,6 +88,35 @@ func TestPlayerNeedsNoCode(t *testing.T) {
 	p.shows(1, ".lost", "acquire (receiver down)")
 }
 
+func TestPlayerPlotsLatencyAndNamesRegions(t *testing.T) {
+	system := &run.System{Chaos: 5 * time.Second, Quiet: time.Second, Build: func(s *run.Setup) {
+		s.World.AddServer(func() sim.Node { return &plainGrantor{} })
+		s.World.AddClient(sim.Go(func(p *sim.Proc) {
+			for i := range 12 {
+				call := p.Invoke(p.NextOp(), "work")
+				p.Sleep(time.Duration(i+1) * 10 * time.Millisecond)
+				[]func(){func() { call.OK("done") }, func() { call.Failed("no") }, func() { call.Unknown("timeout") }}[max(i-9, 0)]()
+			}
+		}))
+	}}
+	system.Service.Regions.Nodes = map[string][]sim.NodeID{"east": {sim.Server(1)}}
+	crash := faults.Entry{Fault: faults.Crash{Target: faults.InRegion("east")}, At: 390 * ms, For: 195 * time.Millisecond}
+	r, err := system.Run(faults.Plan{Version: faults.Version, Seed: 1, Faults: []faults.Entry{crash}}, run.Options{Records: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+	p := openPlayer(t, 1280, page.Run{Result: r, Again: system.Run})
+	p.shows(1, ".tile", "in east")
+	const marks = `["ok", "failed", "unknown"].map((x) => probe.all(".latency ." + x)[0].getAttribute("d").split("M").length - 1).join()`
+	if got := ask[string](p, marks); got != "10,1,1" {
+		t.Errorf("got %s successes, failures and unknown operations, want 10,1,1", got)
+	}
+	const band = `(([f, all]) => Math.round(100 * (f.x - all.x) / all.width) + "+" + Math.round(100 * f.width / all.width))([".fault", ".grid"].map((x) => probe.all(".latency " + x)[0].getBBox()))`
+	if got := ask[string](p, band); got != "50+25" {
+		t.Errorf("the band of the fault covers %s percent of the run, want 50+25", got)
+	}
+}
+
 func TestPlayerDrawsALogAndALease(t *testing.T) {
 	p := openPlayer(t, 1280, ownRun(t, func() sim.Node { return &grantor{} }))
 	ask[bool](p, "probe.all('.logs')[0].open = true")

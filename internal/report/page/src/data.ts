@@ -106,6 +106,7 @@ export interface Doc {
   open: string[];
   stories: Story[] | null;
   nodes: string[];
+  regions?: string[]; // of those; "": none
   servers: number;
   records: number;
   kinds: string[];

@@ -3,6 +3,7 @@ import { clamp, counted, h, s } from "../dom";
 import { stepList } from "../steps";
 import { Cluster, type Drawing } from "./cluster";
 import { crashPanels } from "./disk";
+import { latencyPanels } from "./latency";
 import { electionPanels, logPanels } from "./logs";
 import { type Model } from "./model";
 import { type Pace } from "./network";
@@ -37,7 +38,7 @@ export class Picture {
     const subject = [...transactionPanels(model), ...leasePanels(model)];
     const consensus = [...logPanels(model), ...electionPanels(model)];
     const closed = subject.length > 0 || consensus.length > 2 ? consensus : [];
-    const panels = [...subject, ...consensus, ...operationPanels(model), ...crashPanels(model), ...largestPanels(model)];
+    const panels = [...subject, ...consensus, ...operationPanels(model), ...crashPanels(model), ...latencyPanels(model), ...largestPanels(model)];
     this.panels = [...panels.map((panel) => this.frame(panel, !closed.includes(panel))), this.frame(detailPanel(model), false)];
     this.cluster = h("div", { class: "cluster" }, this.network, ...this.tiles.values());
     const omitted = model.run.doc.nodes.length - model.nodes.length;

@@ -22,7 +22,11 @@ const timeOfDay = /\b00:00:0?(\d+\.\d{3})\d*/g; // of the first minute; it is sh
 export class Tile {
   private readonly slots: Slot[];
 
-  constructor(private readonly model: Model, readonly node: number) { this.slots = slotsOf(model, node); }
+  constructor(private readonly model: Model, readonly node: number) {
+    const region = model.run.doc.regions?.[node - 1];
+    this.slots = slotsOf(model, node);
+    if (region) this.slots.unshift({ size: sizes.small, rank: Rank.Needed, say: () => line("in " + region) });
+  }
 
   // face is the box at the cursor.
   face(restarted: boolean): Face {
