@@ -145,9 +145,7 @@ func heading(r *VaryReport) []string {
 // measure.
 func cells(row VaryRow, columns int, tails bool) []string {
 	out := []string{row.Value, strconv.Itoa(row.Runs), strconv.Itoa(row.Never)}
-	for _, text := range ColumnsOf(&row.Spread)[:columns] {
-		out = append(out, text)
-	}
+	out = append(out, ColumnsOf(&row.Spread)[:columns]...)
 	for i := range row.Others {
 		ranks := ColumnsOf(&row.Others[i])
 		out = append(out, ranks[0])
