@@ -3,6 +3,7 @@ package experiment
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"text/tabwriter"
 
@@ -29,6 +30,12 @@ func (t *Table) String() string {
 	fmt.Fprintf(&b, "Measured: %s\n", strings.Join(t.Measures, ", "))
 	w := tabwriter.NewWriter(&b, 0, 0, 2, ' ', 0)
 	for _, row := range append([][]string{t.Heading}, t.Rows...) {
+		row = slices.Clone(row)
+		for i := 1; i < len(row); i++ {
+			if name := t.Heading[i]; name == "runs" || name == "never" { // counts are aligned on the right
+				row[i] = fmt.Sprintf("%*s", len(name), row[i])
+			}
+		}
 		fmt.Fprintln(w, strings.Join(row, "\t"))
 	}
 	_ = w.Flush() // a Builder does not fail
