@@ -45,7 +45,7 @@ func (f *Finds) store(seed uint64, plan []byte) (file string, err error) {
 				return file, err
 			}
 		}
-		if bytes.Equal(withoutDigests(contentOf(file)), withoutDigests(plan)) {
+		if sameRun(contentOf(file), plan) {
 			return file, refresh(file, plan)
 		}
 	}
@@ -56,7 +56,7 @@ func (f *Finds) storeExtra(seed uint64, kind, cause string, plan []byte) (file s
 	for n := 1; ; n++ {
 		name := fmt.Sprintf("%s-%d-%s-%.3x.yaml", numbered(f.Subject.Name, n), seed, kind, sha256.Sum256([]byte(cause)))
 		file = filepath.Join(f.Dir, name)
-		if bytes.Equal(withoutDigests(contentOf(file)), withoutDigests(plan)) {
+		if sameRun(contentOf(file), plan) {
 			return file, refresh(file, plan)
 		}
 		if hasContent(file) {
@@ -138,6 +138,15 @@ func shrunkFile(plan string) string { return strings.TrimSuffix(plan, ".yaml") +
 
 // codeDigests matches expect from its key build on, with the indented lines of files, and the parameter hash of a Maelstrom program.
 var codeDigests = lazyregexp.New(`(?m)^(expect: .*), build: [^#\n]*(?:\n  [^#\n]*)*|^(params: .*), hash: [^,}]*`)
+
+// sameRun reports whether two plans differ at most in their digests, and in that only the new one names its semantics.
+// Both have the hash of their trace and their verdicts.
+func sameRun(old, plan []byte) bool {
+	old, plan = withoutDigests(old), withoutDigests(plan)
+	return bytes.Equal(old, plan) || bytes.Equal(old, semanticsLine.ReplaceAll(plan, nil))
+}
+
+var semanticsLine = lazyregexp.New(`(?m)^semantics: \d+\n`)
 
 // withoutDigests leaves out what an edit of the code changes in a plan even if its run stays the same.
 func withoutDigests(plan []byte) []byte { return codeDigests.ReplaceAll(plan, []byte("$1$2")) }
