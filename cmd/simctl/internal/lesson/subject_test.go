@@ -49,7 +49,7 @@ var subjects = map[string][]string{
 	"two-phase-commit":   {"vote yes; vote yes; n1 crash", "n1 crash; n1 boot; abort; commit"},
 	"backup-coordinator": {"n2 send.*vote yes; n1 crash; Inquiry", "n2 crash; n1 .*role=coordinator; Abort"},
 	"write-skew":         {"alice-mon=nil; c2 return; bob-mon=nil; c1 return", "c2 return; vote no; c1 return.*failed"},
-	"fencing":            {"c1 pause; expiryDue; c3 .*section=l1; n4 deliver c1", "c1 pause; expiryDue; n4 deliver c1; refused"},
+	"fencing":            {"c1 pause; expiryDue; c3 .*section=l1; n4 deliver c1", "c1 pause; expiryDue; c1 resume; n4 send c1.*refused"},
 	"clock-drift":        {"clock_drift; c1 .*section=l1; n1 timer.*expiryDue; c2 .*section=l1", "c1 .*token=0; expiryDue; c2 .*section=l1"},
 	"redlock":            {"c3 .*section=l1; clock_step; n1 .*held=.*c2; c2 .*section=l1", "section=l1; crash; send.*recovering; role=keeper"},
 	"unique-ids":         {`ids\(8192; n2 .*last=5`, "clock_step.*-500ms; state=behind; c5 return.*500 ids.*via n2"},
