@@ -22,7 +22,7 @@ var adviceSources = []string{
 
 // onlyForGo are parts of the texts in them that need a Go test or a Go guest.
 var onlyForGo = []string{"Config.Faults lists none", "Config.Chaos or Config.Setup is set", "Config.RestWithin", "Config.Check", "Program.Image is empty", "its Program.State", "passed guest.Do", "guest.Do is called", "sim.Config.", "simtest.Porcupine", "no checker reads them",
-	"set Config.Judge, for", "the probe of Config.Live", "set Config.AtRest", "call env.Buggify"}
+	"set Config.Judge, for", "the probe of Config.Live", "set Config.AtRest", "call env.Buggify", "Config.Regions", "Config.MaxOutage"}
 
 func stringLiterals(t *testing.T, patterns []string) (all []string) {
 	root := os.DirFS(filepath.FromSlash("../.."))
