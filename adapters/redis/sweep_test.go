@@ -12,7 +12,7 @@ func TestSweepSentinel(t *testing.T) {
 	both := []string{"no-lost-item", "no-split-brain"}
 	adaptertest.Demos(t, Sentinel(), []adaptertest.Demo{
 		{Plan: "split-brain", Violates: both, Count: "lost writes", Min: 85, Max: 105},
-		{Plan: "min-replicas", Violates: both, Count: "lost writes", Min: 10, Max: 45},
+		{Plan: "split-brain", Set: "min-replicas=1", Violates: both, Count: "lost writes", Min: 10, Max: 45},
 		{Plan: "split-brain", NoFaults: true, Count: "lost writes"},
 	})
 }
