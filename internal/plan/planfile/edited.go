@@ -7,14 +7,21 @@ import (
 	"strings"
 )
 
+// unpinnedLine begins the section with a second plan.
+const unpinnedLine = "unpinned: # another run with this failure, for regression tests and simctl fixed"
+
 // Unedited reports whether a file is a plan that can be replaced without losing a person's work: it has the
-// fingerprint of its content, and comments only where plans are written with some.
+// fingerprint of its content, and comments only where plans are written with some. The fingerprint leaves out
+// the sections expect and unpinned, which are results.
 func Unedited(data []byte) bool {
 	root, err := parse("", data)
 	if err != nil || root == nil {
 		return false
 	}
 	for line := range strings.Lines(string(data)) {
+		if strings.TrimSpace(line) == unpinnedLine {
+			continue
+		}
 		key, _, _ := strings.Cut(line, ":")
 		unquoted := !strings.ContainsAny(line, `"'`) || strings.Index(line, " #") > strings.LastIndexAny(line, `"'`)
 		if strings.HasPrefix(strings.TrimSpace(line), "#") || line[0] != ' ' && key != "workload" && unquoted && strings.Contains(line, " #") {

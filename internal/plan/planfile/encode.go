@@ -85,7 +85,7 @@ func (w *writer) unpinned(p *faults.Plan) {
 	var inner writer
 	inner.run(*p)
 	w.garbled = w.garbled || inner.garbled
-	w.line("unpinned: # another run with this failure, for regression tests and simctl fixed")
+	w.line(unpinnedLine)
 	for line := range strings.Lines(inner.String()) {
 		w.WriteString("  " + line)
 	}

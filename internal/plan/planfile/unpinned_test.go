@@ -37,6 +37,9 @@ func TestUnpinnedPlan(t *testing.T) {
 	if u := again.Expect.Unpinned; u == nil || u.Seed != 77 || u.Scenario != "raft" || len(u.Faults) != 1 || again.Expect.Edited {
 		t.Errorf("got %+v from\n%s", again.Expect, text)
 	}
+	if !planfile.Unedited(text) {
+		t.Errorf("this counts as edited, so no command may replace it:\n%s", text)
+	}
 	for _, bad := range []string{"seed: x", "seed: 1\n  unpinned: {seed: 1}", "calm: true"} {
 		if _, err := planfile.Decode("p.yaml", []byte(strings.Replace(withUnpinned, "seed: 77", bad, 1))); err == nil {
 			t.Errorf("an unpinned plan with %q is accepted", bad)
