@@ -9,12 +9,10 @@ import (
 
 	"distsim/cmd/simctl/internal/subject"
 	"distsim/internal/hunt"
-	"distsim/internal/report/analysis"
 	"distsim/internal/report/cause"
 	"distsim/internal/report/certify"
 	"distsim/internal/report/triage"
 	"distsim/internal/shrink/reduce"
-	"distsim/internal/text/english"
 )
 
 // A Fix is the evidence on whether a change has fixed the failure of a plan.
@@ -76,7 +74,7 @@ func CheckFix(ctx context.Context, p *subject.Plan, o FixOptions) (f Fix, err er
 	if err != nil {
 		return f, err
 	}
-	f.Certificate, err = triage.CheckFix(p.Scenario.Subject(), p.Plan, property, certify.Options{Stop: stop, Ran: estimating(p, o.Progress)})
+	f.Certificate, err = triage.CheckFix(p.Scenario.Subject(), p.Plan, property, certify.Options{Stop: stop, Ran: estimating(o.Progress, time.Now, p.Env.Notef)})
 	if err == nil && original != nil {
 		original.run(ctx, property)
 		f.addOriginal(original)
@@ -93,27 +91,6 @@ func (f *Fix) addOriginal(o *Original) {
 	f.Verdict = certify.Moved
 	if o.Outcome == OriginalFails {
 		f.Example = &o.Run.Plan
-	}
-}
-
-// estimating passes on the number of runs, and after the first few notes how long all will take. The first run is
-// not timed, because it may build programs.
-func estimating(p *subject.Plan, progress FixProgress) func(n, of int) {
-	var began time.Time
-	noted := false
-	return func(n, of int) {
-		progress.Ran(n, of)
-		if n == 1 {
-			began = time.Now()
-			return
-		}
-		pace := analysis.Pace{Runs: n - 1, Took: time.Since(began)}
-		if noted || !pace.Known() {
-			return
-		}
-		noted = true
-		progress.Stop() // clears its line, until its next tick
-		p.Env.Notef("checking takes about %v for about %s; --for or Ctrl-C ends it early", analysis.About(pace.Time(of)), english.Plural(of, "run"))
 	}
 }
 
