@@ -21,6 +21,7 @@ import (
 
 	"distsim/cmd/simctl/internal/subject"
 	"distsim/cmd/simctl/internal/whatif"
+	"distsim/internal/atomicfile"
 	"distsim/scenarios"
 )
 
@@ -49,10 +50,12 @@ func (f Folder) identityFile(n int) string { return f.Build(n) + ".id" }
 
 // Prepare stores a plan that was opened as build 1, and returns the content of its site.
 func (f Folder) Prepare(p *subject.Plan) (content []byte, err error) {
-	if err := f.identify(1, p); err != nil {
-		return nil, err
-	}
 	l := Listing{Title: p.Name, File: p.Path != "", Rebuilds: strings.HasPrefix(p.Scenario.Name, subject.TestPrefix)}
+	if l.File || !l.Rebuilds { // a seed of a go test begins with runs that measure it; if they hang, the worker would wait a second time
+		if err := f.identify(1, p); err != nil {
+			return nil, err
+		}
+	}
 	l.Start.Origin = whatif.Origin{Scenario: p.Scenario.Name, Seed: p.Plan.Seed}
 	if l.File {
 		l.Start.Scenario = filepath.Base(p.Path)
@@ -95,7 +98,7 @@ func (f Folder) identify(n int, p *subject.Plan) error {
 	}
 	first, err := os.ReadFile(f.identityFile(n))
 	if err != nil {
-		return os.WriteFile(f.identityFile(n), []byte(r.Result.Build), 0o600)
+		return atomicfile.Write(f.identityFile(n), []byte(r.Result.Build), 0o600) // another worker may read it meanwhile
 	}
 	if string(first) != r.Result.Build {
 		return fmt.Errorf("build %d cannot start again, because its guests have changed; start 'simctl serve' again", n)

@@ -189,6 +189,20 @@ func TestServeAHangAPanicAndAnExit(t *testing.T) {
 	s.answers(s.request("rebuild"), `the test ended in the middle of a run:\n  exit status 3`)
 }
 
+func TestServeWaitsOnceForATestThatHangsFromTheStart(t *testing.T) {
+	testlevel.Costly(t)
+	p := newProject(t)
+	place := p.breakWith(`for op.Value == 1 { os.WriteFile("looping", nil, 0o600); time.Sleep(time.Hour) }`)
+	s := p.serve("--test", "example.com/register.TestRegister")
+	if _, err := os.Stat("looping"); err == nil {
+		t.Error("the server has waited for the endless loop before the page asked for a run")
+	}
+	s.runs("quiet", "The hang is in "+place)
+	if _, err := os.Stat("looping"); err != nil {
+		t.Error(err)
+	}
+}
+
 // Each move makes the deadline come before the ping.
 func movesOnTimersAndMessages(s ownServer) {
 	s.runs("quiet", passes)
