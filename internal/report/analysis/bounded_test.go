@@ -34,10 +34,8 @@ func TestAnOverrunKeepsTheFailureAndSaysWhy(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	other := func(note string) bool {
-		return !strings.Contains(note, "cut short: the reruns took much more CPU time")
-	}
-	if notes := r.Unfinished.Notes; len(notes) != 2 || slices.ContainsFunc(notes, other) {
+	const want = "Shrinking was cut short: the reruns took much more CPU time than the budget allows for. So was the analysis after shrinking."
+	if notes := r.Unfinished.Notes; !slices.Equal(notes, []string{want}) {
 		t.Errorf("got the notes %q, want that reason for the search and for the explanation", notes)
 	}
 	if !r.Small.Verdict().Broken() || r.Search.Runs > 20 {
@@ -83,7 +81,7 @@ func TestTimeEndsASearch(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		noted := slices.Contains(r.Unfinished.Notes, "Shrinking was cut short: it has used its share of 10s.")
+		noted := strings.Contains(strings.Join(r.Unfinished.Notes, "\n"), "Shrinking was cut short: the report has a time limit of 10s.")
 		if n := r.Search.Size().Faults; ends != (n > testable) || ends != noted {
 			t.Errorf("after %v: %d faults are left, with the notes %q", used, n, r.Unfinished.Notes)
 		}

@@ -68,7 +68,7 @@ func (o Options) until(over func() bool) Options {
 	because := func(own func() string) func() string {
 		return func() string {
 			if over() {
-				return fmt.Sprintf("it has used its share of %v", o.Time.All)
+				return fmt.Sprintf("the report has a time limit of %v", o.Time.All)
 			}
 			return reason(own)
 		}

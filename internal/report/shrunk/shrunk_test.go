@@ -35,6 +35,19 @@ func TestUnfinished(t *testing.T) {
 	}
 }
 
+func TestStepsWithOneReasonShareANote(t *testing.T) {
+	var u Unfinished
+	u.Search(shrink.Found{Stopped: true}, "time is up")
+	u.Stopped("time is up")
+	u.Baseline("time is up")
+	u.Overrun("the runs are slow")
+	const want = "Shrinking was cut short: time is up. So were the explanation and the baseline for simctl fixed.\n" +
+		"The analysis after shrinking was cut short: the runs are slow."
+	if got := strings.Join(u.Notes, "\n"); got != want {
+		t.Errorf("got\n%s\nwant\n%s", got, want)
+	}
+}
+
 func TestOriginal(t *testing.T) {
 	dir := t.TempDir()
 	original, elsewhere := filepath.Join(dir, "a.yaml"), filepath.Join(dir, "kept", "b.yaml")

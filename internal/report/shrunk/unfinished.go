@@ -2,7 +2,9 @@ package shrunk
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
+	"strings"
 
 	"distsim/internal/explain/causes"
 	"distsim/internal/shrink"
@@ -13,13 +15,15 @@ import (
 type Unfinished struct {
 	Notes   []string // sentences
 	records uint64   // the budget to go on with; 0: simctl's default will do
+	steps   []string // that the last note names as cut short
+	why     string   // they were
 }
 
 // Search notes a search that was cut short. stop says why it would have been stopped.
 func (u *Unfinished) Search(f shrink.Found, stop string) {
 	switch {
 	case f.Stopped:
-		u.note("Shrinking was cut short: %s.", stop)
+		u.cutShort("shrinking", stop)
 	case f.CutShort:
 		if f.Seen.Costly {
 			u.note("Shrinking was cut short: its budget ran out after %d reruns.", f.Runs)
@@ -33,19 +37,15 @@ func (u *Unfinished) Search(f shrink.Found, stop string) {
 }
 
 // Stopped notes that the steps after shrinking were stopped, and why.
-func (u *Unfinished) Stopped(why string) {
-	u.note("The explanation and the ranking of unusual steps were cut short: %s.", why)
-}
+func (u *Unfinished) Stopped(why string) { u.cutShort("the explanation", why) }
 
 // Overrun notes why one of the steps after shrinking has ended early.
-func (u *Unfinished) Overrun(why string) {
-	u.note("The analysis after shrinking was cut short: %s.", why)
-}
+func (u *Unfinished) Overrun(why string) { u.cutShort("the analysis after shrinking", why) }
 
 // Baseline notes why the runs that simctl fixed compares with were cut short, unless that is "".
 func (u *Unfinished) Baseline(why string) {
 	if why != "" {
-		u.note("The baseline for simctl fixed was cut short: %s.", why)
+		u.cutShort("the baseline for simctl fixed", why)
 	}
 }
 
@@ -75,8 +75,19 @@ func (u *Unfinished) Flags() []string {
 	return []string{"--records", strconv.FormatUint(u.records, 10)}
 }
 
+// cutShort notes a step. Consecutive steps with one reason share a note.
+func (u *Unfinished) cutShort(step, why string) {
+	steps, further := []string{step}, ""
+	if len(u.steps) > 0 && u.why == why {
+		steps, u.Notes = append(slices.Clip(u.steps), step), slices.Clip(u.Notes[:len(u.Notes)-1])
+		further = fmt.Sprintf(" So %s %s.", english.Agree(len(steps)-1, "was", "were"), english.And(steps[1:]))
+	}
+	u.note("%s was cut short: %s.%s", strings.ToUpper(steps[0][:1])+steps[0][1:], why, further)
+	u.steps, u.why = steps, why
+}
+
 func (u *Unfinished) note(format string, args ...any) {
-	u.Notes = append(u.Notes, fmt.Sprintf(format, args...))
+	u.Notes, u.steps = append(u.Notes, fmt.Sprintf(format, args...)), nil
 }
 
 func thousands(n uint64) string { return english.Thousands(int(min(n, 1<<31-1))) }
