@@ -8,7 +8,7 @@ import (
 
 // Excerpt selects some of the scenes that a seed generates, to play them in another run. A scene is a short situation,
 // such as "the leader is cut off". It lasts for a number of server steps, and selects its nodes by their roles. It
-// therefore often keeps its effect in a shorter run, where a fault at a fixed time would not. Shrinking relies on that.
+// therefore often keeps its effect in a shorter run, where a fault at a fixed time would not. Shrinking with guests relies on that.
 type Excerpt struct {
 	Seed   uint64 // the seed that generates the scenes
 	Scenes []int  // their numbers, from 1, in the order to play them; no faults follow the last

@@ -56,7 +56,7 @@ func (a *aimer) search() bool {
 	const patience = 100 // candidates in a row that could not be made, or have been tried
 	for idle := 0; idle < patience && len(a.all) > 0 && !a.over(); idle++ {
 		before := a.runs
-		if p, ok := a.candidate(); ok && len(p.Faults) < len(a.best.Plan.Faults) && a.tryOne(p, anyWeight) {
+		if p, ok := a.candidate(); ok && len(p.Faults) < len(a.best.Plan.Faults) && a.try(p, anyWeight) {
 			return true
 		}
 		if a.runs > before {

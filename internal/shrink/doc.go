@@ -15,8 +15,8 @@
 // Contents: list.go selecting from a list of faults ·
 // milder.go shorter and weaker faults · search.go a search · found.go what it lowers ·
 // searcher.go its budget and its best plan · passes.go how it lowers that, times.go and
-// in time · worlds.go other seeds and smaller worlds · leaps.go large random reductions ·
-// scenes.go excerpts and condense.go samples of long runs · amplify.go fewer but stronger faults ·
+// in time · worlds.go a plan for a smaller world · leaps.go large random reductions ·
+// scenes.go excerpts of long costly runs · amplify.go fewer but stronger faults ·
 // costly.go the order for costly runs · thin.go large parts at once, and only the end · episodes.go one episode · aim.go the last fault at other occasions ·
 // races.go one stall and its crash · ahead.go several plans at once.
 package shrink

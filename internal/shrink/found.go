@@ -106,7 +106,7 @@ func (s *searcher) weight(f *Found) int {
 	return n
 }
 
-// small reports whether this search need not look for the failure elsewhere.
+// small reports whether this search need not leap.
 func (s *searcher) small(f *Found) bool {
 	if s.o.FaultsFirst {
 		return f.Plan.Calm && f.Size().Faults <= 3 && f.operations() <= 8

@@ -25,7 +25,7 @@ func (s *searcher) descend() {
 		s.milder()
 		s.sooner()
 	}
-	if s.unfinished = s.over(); !s.unfinished {
+	if !s.over() {
 		s.minimal[fingerprint(s.best.Plan)] = true
 	}
 }
@@ -40,10 +40,12 @@ func (s *searcher) list() {
 	if !ok {
 		return
 	}
-	seeds := s.seeds
-	s.seeds = max(seeds, 8)
-	s.try(listed, 1000+int(s.best.Seen.Records))
-	s.seeds = seeds
+	seeds := make([]faults.Plan, 8)
+	for k := range seeds {
+		seeds[k] = listed
+		seeds[k].Seed += uint64(k)
+	}
+	s.first(seeds, 1000+int(s.best.Seen.Records))
 }
 
 func (s *searcher) calm() {

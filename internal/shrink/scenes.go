@@ -13,9 +13,12 @@ import (
 // fewFaults is how many faults single removals can deal with.
 const fewFaults = 8
 
+// crowded reports whether the best plan has more than a few faults.
+func (s *searcher) crowded() bool { return len(s.best.Plan.Faults) > fewFaults }
+
 // excerpts looks for a smaller failure in excerpts of the scenes that generated the best plan, if any did.
 func (s *searcher) excerpts() {
-	if !s.crowded() || s.Drawn == nil {
+	if !s.crowded() {
 		return
 	}
 	base := s.best.Plan.Clone()

@@ -16,16 +16,9 @@ type System struct {
 	// Together runs several plans at once, and has an answer for each; nil: it cannot.
 	Together func(plans []faults.Plan, ask Ask) []Answer
 
-	// Drawn is a plan whose faults are drawn with those that struck in a list.
-	Drawn func(p faults.Plan) (faults.Plan, bool)
-
 	// Listed is a failing plan with the operations that its clients ask in a list; false: they cannot
 	// read one.
 	Listed func(p faults.Plan) (faults.Plan, bool)
-
-	// Timed is a failing plan with times in place of the records that its faults follow; nil: there is none.
-	// The search needs it to try short runs with a few sorts of a long run's faults, for which it sets Ask.AnyModel.
-	Timed func(p faults.Plan, failure Seen) (faults.Plan, bool)
 
 	// Blamed lists the faults of a failing plan that its report blames, and says what that has cost. A search of
 	// costly runs without Listed tries them first. nil: they are not known.
@@ -38,10 +31,9 @@ type System struct {
 	// phase in the order of time, and says what the run has cost. nil: they are not known.
 	Occasions func(p faults.Plan, records uint64) (all []Occasion, took uint64)
 
-	// Worlds are parameters of small worlds, the smallest first, and Smaller those that are one step
-	// smaller than some. Machines counts who is in a world.
-	Worlds, Smaller func(params []faults.Param) [][]faults.Param
-	Machines        func(params []faults.Param) (servers, clients int)
+	// Smaller are the parameters of worlds that are one step smaller than some. Machines counts who is in a world.
+	Smaller  func(params []faults.Param) [][]faults.Param
+	Machines func(params []faults.Param) (servers, clients int)
 
 	// Bounds limit how the faults of a candidate may differ from those of the failing plan.
 	Bounds faults.Bounds
@@ -53,10 +45,6 @@ type Ask struct {
 	Records uint64 // at most; 0: any number
 
 	Excerpt *faults.Excerpt // the scenes to play, in a plan that lists no faults
-
-	// AnyModel counts a failure outside the fault model too. For a model, faults that follow records all overlap.
-	// System.Run sets Seen.Outside for such a failure.
-	AnyModel bool
 }
 
 // Seen is a failure, and what came before.
@@ -68,7 +56,6 @@ type Seen struct {
 	Took    uint64         // records of the whole run: what it cost
 	Costly  bool           // Took is far more than the run's own records, as with guests
 	Open    bool           // there was no failure, but no verdict either
-	Outside bool           // the plan is outside the fault model
 
 	// Hints that save costly runs. Each may be left out.
 	Final bool         // the whole run has this failure too, whatever was asked
@@ -107,7 +94,7 @@ type SearchOptions struct {
 }
 
 // Search looks for the smallest failure like the one of a plan whose faults are listed. It removes what
-// can go; where much stays, other seeds, smaller worlds and large random reductions are tried too. The
+// can go; where much stays, large random reductions are tried too. The
 // result is a function of plan, system and budget, unless it is stopped.
 func Search(p faults.Plan, system System, o SearchOptions) (Found, error) {
 	if p.Faults == nil {
@@ -115,7 +102,7 @@ func Search(p faults.Plan, system System, o SearchOptions) (Found, error) {
 	}
 	p = p.Clone()
 	p.Expect, o.Width = nil, max(o.Width, 1)
-	s := &searcher{System: system, o: o, seeds: 1, tried: map[string]bool{}, minimal: map[string]bool{}, ahead: map[string]Answer{}}
+	s := &searcher{System: system, o: o, tried: map[string]bool{}, minimal: map[string]bool{}, ahead: map[string]Answer{}}
 	seen, fails := s.ask(p, Ask{})
 	if !fails {
 		return Found{Plan: p, Runs: s.runs}, ErrHolds
@@ -135,7 +122,7 @@ func Search(p faults.Plan, system System, o SearchOptions) (Found, error) {
 	if s.until = budget; seen.Costly {
 		s.frugal()
 	} else {
-		s.thorough(first)
+		s.thorough()
 	}
 	stopped := o.Stop != nil && o.Stop()
 	least := s.minimal[fingerprint(s.best.Plan)] && !stopped
@@ -170,33 +157,12 @@ func DefaultBudget(costly bool) uint64 {
 	return 10_000_000
 }
 
-// thorough is the search for a failure whose runs are cheap.
-func (s *searcher) thorough(first Found) {
-	s.shorten()
-	if !s.within(opening, s.reduce) {
+// thorough is the search for a failure whose runs are cheap. reduce.Minimize grows a new plan for one that stays large.
+func (s *searcher) thorough() {
+	if !s.within(opening, s.reduce) || !s.small(&s.best) {
 		s.within(s.share(60), s.leap)
-		s.within(s.share(30), s.descend)
-	}
-	if !s.small(&s.best) {
-		s.elsewhere(first)
-	}
-	if s.unfinished {
 		s.descend()
 	}
-}
-
-// shorten runs the passes that remove most faults at once. One that finds nothing leaves its share to the others.
-func (s *searcher) shorten() {
-	patience := s.share(20)
-	if s.long() {
-		patience = s.share(10)
-	}
-	s.whileGaining(s.share(60), patience, s.excerpts)
-	s.within(s.share(40), s.condense)
-	if s.long() {
-		s.whileGaining(s.share(50), max(s.share(10), 2*s.best.Seen.Records+1), s.fewerFaults)
-	}
-	s.within(s.share(60), s.condense)
 }
 
 // opening is after how many records single removals give way to leaps.

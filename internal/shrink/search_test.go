@@ -156,38 +156,17 @@ func TestFitRenamesTheChosenServer(t *testing.T) {
 
 // Excerpts of this run never fail, so the other passes get most of the budget.
 func TestFruitlessPassYieldsItsBudget(t *testing.T) {
-	const budget = 100_000
-	y, onExcerpts := &toy{}, uint64(0)
-	system := System{Drawn: func(p faults.Plan) (faults.Plan, bool) { return p, true }, Run: func(p faults.Plan, ask Ask) (Seen, bool) {
+	const budget = 1_000_000
+	onExcerpts := uint64(0)
+	system := System{Run: func(p faults.Plan, ask Ask) (Seen, bool) {
 		if ask.Excerpt != nil {
 			onExcerpts += 500
 			return Seen{Took: 500}, false
 		}
-		if p.Faults == nil {
-			p = crowded()
-		}
-		seen, fails := y.run(p, ask)
-		seen.Scenes = 30
-		return seen, fails
+		return Seen{At: sim.Time(time.Second), Records: 500, Took: 500, Costly: true, Scenes: 30}, p.Faults == nil || len(p.Faults) == 30
 	}}
-	found, err := Search(crowded(), system, SearchOptions{Budget: budget})
-	if err != nil || len(found.Plan.Faults) != 1 || found.CutShort || onExcerpts == 0 || onExcerpts > budget/4 {
-		t.Errorf("got %v, %v, cut short: %v, after %d records of excerpts", found.Size(), err, found.CutShort, onExcerpts)
-	}
-}
-
-// The last run of a pass usually overdraws the budget. Nothing is left for small worlds then.
-func TestSearchEndsWhenItsBudgetIsOverdrawn(t *testing.T) {
-	const records, budget = 1000, 1500
-	runs := 0
-	system := System{
-		Run: func(p faults.Plan, _ Ask) (Seen, bool) {
-			runs++
-			return Seen{Records: records, Took: records}, p.Faults != nil
-		},
-		Worlds: func([]faults.Param) [][]faults.Param { return [][]faults.Param{nil} },
-	}
-	if _, err := Search(faults.Plan{Faults: []faults.Entry{}}, system, SearchOptions{Budget: budget}); err != nil || runs > 10 {
-		t.Errorf("%d runs of %d records on a budget of %d, want at most 10; error: %v", runs, records, budget, err)
+	_, err := Search(crowded(), system, SearchOptions{Budget: budget})
+	if err != nil || onExcerpts == 0 || onExcerpts > budget/4 {
+		t.Errorf("got %v after %d records of excerpts, want at most a quarter of the budget", err, onExcerpts)
 	}
 }

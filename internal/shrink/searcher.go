@@ -15,8 +15,6 @@ type searcher struct {
 	best       Found
 	limited    bool // a failure shows in a run that ends soon after it
 	quick      bool // and at first sight
-	unfinished bool // single removals have not all been tried on the best
-	seeds      int  // how many are tried for a plan
 	starved    bool // the budget has ended a series of leaps
 	tried      map[string]bool
 	minimal    map[string]bool   // plans of which nothing single can go
@@ -91,32 +89,13 @@ func (s *searcher) clamped(p faults.Plan) faults.Plan {
 	return p
 }
 
-// try runs a candidate, under other seeds too, and keeps it if it fails and weighs less, or no more
-// than slack above the best.
-func (s *searcher) try(p faults.Plan, slack int) bool {
-	if s.seeds == 1 {
-		return s.tryOne(p, slack)
-	}
-	seeds := make([]faults.Plan, s.seeds)
-	for k := range seeds {
-		seeds[k] = p
-		seeds[k].Seed += uint64(k)
-	}
-	for k, p := range seeds {
-		if k%s.o.Width == 0 {
-			s.foresee(seeds[k:], s.most())
-		}
-		if s.tryOne(p, slack) {
-			return true
-		}
-	}
-	return false
-}
+// try runs a candidate, and keeps it if it fails and weighs less, or no more than slack above the best.
+func (s *searcher) try(p faults.Plan, slack int) bool { return s.tryUpTo(p, slack, s.most()) }
 
 // first tries candidates until one is kept.
 func (s *searcher) first(candidates []faults.Plan, slack int) bool {
 	for i, p := range candidates {
-		if s.seeds == 1 && i%s.o.Width == 0 {
+		if i%s.o.Width == 0 {
 			s.foresee(candidates[i:], s.most())
 		}
 		if s.try(p, slack) {
@@ -125,8 +104,6 @@ func (s *searcher) first(candidates []faults.Plan, slack int) bool {
 	}
 	return false
 }
-
-func (s *searcher) tryOne(p faults.Plan, slack int) bool { return s.tryUpTo(p, slack, s.most()) }
 
 // tryUpTo tries a candidate under its own seed, for at most limit records; 0: any number.
 func (s *searcher) tryUpTo(p faults.Plan, slack int, limit uint64) bool {

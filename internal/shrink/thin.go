@@ -19,7 +19,7 @@ const anyWeight = 1 << 29
 func (s *searcher) tryFewer(list []faults.Entry) bool {
 	p := s.best.Plan.Clone()
 	p.Faults = list
-	return len(list) < len(s.best.Plan.Faults) && s.tryOne(p, anyWeight)
+	return len(list) < len(s.best.Plan.Faults) && s.try(p, anyWeight)
 }
 
 // onlyBlamed tries the faults that the report blames. Finding them takes a run, which pays only if there are many.

@@ -98,7 +98,6 @@ func warp(p faults.Plan, to func(sim.Time) sim.Time) faults.Plan {
 
 // tidy rounds instants, for the eye, as long as the failure stays about as small.
 func (s *searcher) tidy() {
-	s.seeds = 1
 	for _, to := range []time.Duration{100 * time.Millisecond, 10 * time.Millisecond, time.Millisecond} {
 		round := func(t sim.Time) sim.Time { return (t + sim.Time(to)/2) / sim.Time(to) * sim.Time(to) }
 		if p := warp(s.best.Plan, round); sameTimes(p, s.best.Plan) || s.try(p, 10) {

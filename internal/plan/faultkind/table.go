@@ -100,10 +100,6 @@ const (
 	// seeds of the timed planner.
 	Background
 
-	// LeavesDamage: does its effect on a disk or a clock remain when it has healed? Shrinking tries it first as an early
-	// cause. Unlike MayEndService it has faults that a replica must survive, such as crash.
-	LeavesDamage
-
 	// OnlyTiming: do the order and the times of steps say all that it does, under every model?
 	OnlyTiming
 
@@ -139,29 +135,29 @@ var table = map[string]Class{
 	"reset_connection": Connection | NeedsSockets,
 	"drop_connection":  Connection | NeedsSockets,
 
-	"crash":      Restarts | RestartsInEpisode | EndsWithRestart | Stops | Interrupts | LeavesDamage,
+	"crash":      Restarts | RestartsInEpisode | EndsWithRestart | Stops | Interrupts,
 	"terminate":  Restarts | RestartsInEpisode | EndsWithRestart | Signals | Interrupts,
-	"recreate":   Restarts | RestartsInEpisode | EndsWithRestart | Signals | Replaces | Interrupts | Unthemed | LeavesDamage,
-	"upgrade":    Restarts | EndsWithRestart | Stops | Signals | Replaces | Interrupts | Unthemed | LeavesDamage,
-	"wipe":       Restarts | EndsWithRestart | Stops | Replaces | Interrupts | MayEndService | Unthemed | LeavesDamage,
-	"kill_child": Restarts | Interrupts | Background | LeavesDamage,
+	"recreate":   Restarts | RestartsInEpisode | EndsWithRestart | Signals | Replaces | Interrupts | Unthemed,
+	"upgrade":    Restarts | EndsWithRestart | Stops | Signals | Replaces | Interrupts | Unthemed,
+	"wipe":       Restarts | EndsWithRestart | Stops | Replaces | Interrupts | MayEndService | Unthemed,
+	"kill_child": Restarts | Interrupts | Background,
 	"pause":      Stops | Pauses | Interrupts | DelaysWork | OnlyTiming,
 	"freeze":     Stops | Pauses | Interrupts | DelaysWork | NeedsSockets | OnlyDelays,
 	"slow":       DelaysWork | Background | OnlyTiming | OnlyDelays,
 	"stall":      DelaysWork | Background | OnlyDelays,
 	"fire_timer": none,
 
-	"clock_step":   Clock | ClockJump | Unthemed | Background | LeavesDamage,
+	"clock_step":   Clock | ClockJump | Unthemed | Background,
 	"clock_offset": Clock | ClockJump | Background,
 	"clock_drift":  Clock | ClockRate | Background,
 	"clock_slew":   Clock | ClockRate | Unthemed,
 	"clock_freeze": Clock | ClockRate | Unthemed,
 
 	"disk_stall":    Interrupts | DiskOperations | OnlyTiming | OnlyDelays,
-	"disk_full":     Interrupts | DiskOperations | MayEndService | Unthemed | LeavesDamage,
+	"disk_full":     Interrupts | DiskOperations | MayEndService | Unthemed,
 	"read_error":    DiskOperations | MayEndService | Unthemed,
-	"sync_fail":     DiskOperations | HiddenByCache | MayEndService | Unthemed | LeavesDamage,
-	"phantom_write": DiskOperations | HiddenByCache | MayEndService | Unthemed | LeavesDamage,
-	"misdirect":     DiskOperations | HiddenByCache | MayEndService | Unthemed | LeavesDamage,
-	"bit_rot":       HiddenByCache | MayEndService | Unthemed | LeavesDamage,
+	"sync_fail":     DiskOperations | HiddenByCache | MayEndService | Unthemed,
+	"phantom_write": DiskOperations | HiddenByCache | MayEndService | Unthemed,
+	"misdirect":     DiskOperations | HiddenByCache | MayEndService | Unthemed,
+	"bit_rot":       HiddenByCache | MayEndService | Unthemed,
 }

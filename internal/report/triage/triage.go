@@ -2,7 +2,7 @@
 // they make the same plan from the same run and budget. They also call account.Of and outline.Of directly, to list the
 // steps of a run and to build its outline.
 //
-//	f, err := triage.Run(subject, failed, triage.Options{Property: "linearizable", Explain: true, Certify: true})
+//	f, err := triage.Run(subject, failed, triage.Options{Property: "linearizable", Minimize: true, Explain: true, Certify: true})
 //	// f.Plan replays the shrunk run, f.Why explains it, and f.Page(name) is its HTML report
 //
 // Callers choose budgets, file names and replay commands. Results are deterministic unless

@@ -1,6 +1,6 @@
 // Package reduce turns a failing run into a small one that fails in the same way.
 //
-//	small, err := reduce.Reduce(subject, result, property, reduce.Options{})
+//	small, err := reduce.Minimize(subject, result, property, account.CountFaults, reduce.Options{})
 //	// small.Plan: few faults and operations, and few records until the property is violated
 //
 // The search is that of package shrink; this package runs its candidates. What holds: the small plan
@@ -8,7 +8,7 @@
 // one did, and within the first run's Bounds; if the property had to hold in the first run, it has to
 // with the small plan's parameters; and the same run gives the same plan, unless the search was stopped.
 //
-// [Minimize] looks further, with the same guarantees. It is what go test and simctl use.
+// [Minimize] is what go test and simctl use. [Reduce] only removes what it can from the given plan, with the same guarantees.
 //
 // # Design
 //
@@ -22,7 +22,7 @@
 //   - chain adds one fault at a time, just after a situation like the one that the fault has met (situations.go).
 //   - follow changes the runs that have had the rarest steps of the failing one (trail.go).
 //   - depose isolates successive leaders, if a client has seen the violation soon after an election.
-//   - reseed runs the beginning of other seeds, and walk changes a plan with few faults at random (randomwalk.go).
+//   - reseed runs the beginning of other seeds, also in small worlds, and walk changes a plan with few faults at random (randomwalk.go).
 //
 // repertoire.go has their faults. Reduce removes what it can from each plan that they find. The last stage polishes a
 // small plan with other seeds (roles.go) and with walk.
@@ -30,7 +30,7 @@
 // Only if that fails does it edit the schedule itself; see internal/shrink/minimize. It does not do so under the faults of a plain
 // plan, since late messages then replace the partition that explains the failure.
 //
-// Reduce shrinks scenes as scenes: it plays a few of them at the start of runs with other seeds, and removes single faults
+// With guests, Reduce shrinks scenes as scenes: it plays a few of them at the start of runs with other seeds, and removes single faults
 // from a short run that fails.
 //
 // A fault is moved rather than isolated. With guests a search has only about 60 reruns, and removing an early fault makes

@@ -81,9 +81,11 @@ func (g *grower) grow(budget uint64) bool {
 	if g.most == 1 { // there is little to aim at
 		ways = append(ways, &way{try: g.guess}, &way{try: g.guess}, &way{try: g.guess})
 	}
-	if x.best.Size().Faults > fewFaults {
+	many, plain := x.best.Size().Faults > fewFaults, IsPlain(x.best.Plan)
+	if many || !plain && x.whole.Sizes != nil { // in a small world, a seed's own faults may be few
 		ways = append(ways, &way{try: g.reseed})
-	} else if !IsPlain(x.best.Plan) {
+	}
+	if !many && !plain {
 		ways = append(ways, &way{try: g.walk}, &way{try: g.guess})
 	}
 	for over := x.until(budget); !over(); {

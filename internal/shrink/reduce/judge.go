@@ -98,9 +98,8 @@ func (j *judge) run(plan faults.Plan, ask shrink.Ask) (seen shrink.Seen, fails b
 	}
 	j.result(plan, o, func(r *run.Result) {
 		seen.Took, seen.Costly, seen.Open = r.Work(), r.Guests.Any(), open(r, j.property)
-		seen.Outside = r.OutsideModel != nil
 		f := found(r, j.property)
-		if fails = f != nil && j.same(r, f, ask); fails {
+		if fails = f != nil && j.same(r, f); fails {
 			j.before(r, f, &seen)
 			stalled, fakable = f.Verdict == checker.Stalled, len(plan.Quotas) > 0 && expectsAllWork(r, f)
 			if r.Guests.Sockets() {
@@ -149,15 +148,15 @@ func (j *judge) hints(r *run.Result, f *run.Finding, seen *shrink.Seen) {
 
 // same reports whether a violation can be the first one again. Other parameters or faults may withdraw the
 // guarantee, and then correct code violates the property too.
-func (j *judge) same(r *run.Result, f *run.Finding, ask shrink.Ask) bool {
-	return (j.any || signature(f) == j.alike) && (!j.inside || ask.AnyModel || r.OutsideModel == nil) &&
+func (j *judge) same(r *run.Result, f *run.Finding) bool {
+	return (j.any || signature(f) == j.alike) && (!j.inside || r.OutsideModel == nil) &&
 		(!j.promised || run.Promised(r.Declared, j.property) == run.Holds)
 }
 
 // has reports whether a run has the failure.
 func (j *judge) has(r *run.Result) bool {
 	f := found(r, j.property)
-	return f != nil && j.same(r, f, shrink.Ask{})
+	return f != nil && j.same(r, f)
 }
 
 // soonest counts the records of a stall until it was plain to see, not to the end of the declared bound.

@@ -9,6 +9,7 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/dev/sweep"
+	"distsim/internal/explain/account"
 	"distsim/internal/run"
 	"distsim/sim"
 )
@@ -66,9 +67,9 @@ func journals() *run.System {
 	}
 }
 
-// The causes of this failure lie far apart, and every fault before one decides whether it takes effect. The
-// control keeps no records, which condensing needs, and must say that its budget was too small.
-func TestSweepCondensesALongRun(t *testing.T) {
+// The causes of this failure lie far apart, and every fault before one decides whether it takes effect. The control
+// has too small a budget, and must say so.
+func TestSweepShrinksALongRun(t *testing.T) {
 	sweep.Only(t)
 	system := journals()
 	for seed := uint64(1); seed <= 100; seed++ {
@@ -79,12 +80,11 @@ func TestSweepCondensesALongRun(t *testing.T) {
 		if Broken(failing, nil) == "" || failing.Trace.Len < 50_000 || len(failing.Plan.Faults) < 200 {
 			continue
 		}
-		control := false
 		subject := Subject{Run: func(p faults.Plan, o run.Options) (*run.Result, error) {
-			o.Property, o.Records = "whole", o.Records && !control
+			o.Property = "whole"
 			return system.Run(p, o)
 		}}
-		small, err := Reduce(subject, failing, "whole", Options{Budget: 3_000_000})
+		small, err := Minimize(subject, failing, "whole", account.CountFaults, Options{Budget: 3_000_000})
 		t.Logf("seed %d: %v to %v", seed, small.Before, small.Size())
 		if err != nil || len(small.Plan.Faults) > 10 || small.CutShort {
 			t.Errorf("seed %d: %v are shrunk to %v; cut short: %v; %v", seed, small.Before, small.Size(), small.CutShort, err)
@@ -92,8 +92,8 @@ func TestSweepCondensesALongRun(t *testing.T) {
 		if again, err := system.Run(small.Plan, run.Options{}); err != nil || Broken(again, nil) != "whole" || again.OutsideModel != nil {
 			t.Errorf("the shrunk plan does not fail within the model: %v, %+v", err, small.Plan)
 		}
-		control = true
-		if poor, err := Reduce(subject, failing, "whole", Options{Budget: 3_000_000}); err != nil || len(poor.Plan.Faults) <= 10 || !poor.CutShort || poor.Stopped {
+		poor, err := Minimize(subject, failing, "whole", account.CountFaults, Options{Budget: 1000})
+		if err != nil || len(poor.Plan.Faults) <= 10 || !poor.CutShort || poor.Stopped {
 			t.Errorf("the control: %v, cut short: %v, stopped: %v; %v", poor.Size(), poor.CutShort, poor.Stopped, err)
 		}
 		return

@@ -293,7 +293,7 @@ func (m *minimizer) consider(plan faults.Plan, ask *run.Minimize) *failure {
 	m.runs += 1 + r.Minimized.Runs
 	m.converged = m.converged || r.Minimized.Converged && r.Minimized.Found
 	finding := found(r, m.property)
-	if finding == nil || !m.same(r, finding, shrink.Ask{}) || ask != nil && !r.Minimized.Found {
+	if finding == nil || !m.same(r, finding) || ask != nil && !r.Minimized.Found {
 		return nil
 	}
 	if len(r.Plan.Quotas) > 0 && !slices.Equal(r.Plan.Quotas, m.given) && m.harms(r, r.Plan.Quotas) {

@@ -81,7 +81,7 @@ func (j *judge) failsWithoutFaults(plan faults.Plan, seen *shrink.Seen) bool {
 	once, _ := j.bareRuns.LoadOrStore(key, sync.OnceValue(func() (bare bareRun) {
 		j.result(plan, run.Options{Property: j.property}, func(r *run.Result) {
 			f := found(r, j.property)
-			bare = bareRun{f != nil && j.same(r, f, shrink.Ask{}), r.Work()}
+			bare = bareRun{f != nil && j.same(r, f), r.Work()}
 		})
 		return bare
 	}))

@@ -84,10 +84,10 @@ func search(s Subject, whole *judge, failing *run.Result, o Options) (shrink.Fou
 
 // system is the judge as a search asks it.
 func (j *judge) system() shrink.System {
-	system := shrink.System{Run: j.run, Together: j.together, Listed: j.listed, Drawn: j.drawn, Timed: j.timed, Races: j.races,
+	system := shrink.System{Run: j.run, Together: j.together, Listed: j.listed, Races: j.races,
 		Occasions: j.occasions, Bounds: j.bounds}
 	if j.Sizes != nil {
-		system.Worlds, system.Smaller, system.Machines = j.Sizes.Worlds, j.Sizes.Smaller, j.machines
+		system.Smaller, system.Machines = j.Sizes.Smaller, j.machines
 	}
 	return system
 }
