@@ -6,7 +6,7 @@
 //   - [Entry] is one fault, such as a [Crash], with its time and duration. List entries in simtest.Config.Script to
 //     have the same faults in every run.
 //
-// docs/faults.md describes every kind of fault. Without simtest, [Install] schedules entries in a world:
+// docs/reference/faults.md describes every kind of fault. Without simtest, [Install] schedules entries in a world:
 //
 //	installed, err := faults.Install(w, []faults.Entry{
 //		{Fault: faults.Isolate{Target: faults.Aim(faults.Leader)}, At: sim.Time(time.Second), For: 800 * time.Millisecond},

@@ -13,7 +13,7 @@ import (
 
 // CheckKinds says which of the model's kinds no planner can ever draw, because there
 // is no such fault or because a bound that it needs is missing: a test under such a
-// model would pass without having tried anything. docs/faults.md lists the bounds.
+// model would pass without having tried anything. docs/reference/faults.md lists the bounds.
 func (m Model) CheckKinds() error {
 	if len(m.Kinds) == 0 {
 		return nil

@@ -49,7 +49,7 @@ func TestPlansOfTheDocs(t *testing.T) {
 func TestEventsOfTheDocs(t *testing.T) {
 	events := regexp.MustCompile("`((?:message|timer|sync|draw): \\{.*?\\}|record: \\d+)`").FindAllStringSubmatch(page(t, "plans"), -1)
 	if len(events) < 6 {
-		t.Fatalf("docs/plans.md names %d events", len(events))
+		t.Fatalf("docs/reference/plans.md names %d events", len(events))
 	}
 	for _, e := range events {
 		text := "version: 1\nscenario: raft\nseed: 1\nfaults:\n  - pause: {target: n1}\n    after: {" + e[1] + "}\n"

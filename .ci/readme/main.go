@@ -3,17 +3,22 @@
 //
 //	go run ./.ci/readme [-update] [-gate] PAGE.md...
 //
-// It looks at fenced blocks marked console. A line "$ command" is run by bash
-// in the current directory; the lines up to the next command are its expected
-// output. A line "…" stands for any number of lines, and … inside a line for
-// any text. A trailing "# exit N" on the command says which exit code is
-// expected; the default is 0.
+// It looks at fenced blocks marked console. A line "$ command" is run by bash,
+// and the lines up to the next command are its standard output. A line "…"
+// stands for any number of lines, and … inside a line for any text. Each block
+// begins in the current directory, which is also $CHECKOUT, and a command
+// "cd DIR" holds to the end of its block.
+//
+// A block shows only what a person types. Comments on the lines directly before
+// it have the rest:
+//
+//	<!-- in DIR -->         begin in this directory
+//	<!-- run COMMAND -->    first run this, such as an edit that the prose describes
+//	<!-- exit 0 1 -->       the exit codes of the block's commands; by default all are 0
+//	<!-- release check -->  with -gate, list the block, but do not run it
 //
 // With -update it rewrites the output that differs, and keeps the lines "…". A
 // command with another exit code still fails, and its output stays as it is.
-//
-// With -gate it lists, but does not run, the commands of a block that directly
-// follows the line <!-- release check -->.
 //
 // It installs simctl in a temporary GOBIN, which comes first in PATH. Two pages
 // run at a time. Each has a folder of its own in place of /tmp/, and must write
@@ -28,7 +33,6 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"sync/atomic"
 
@@ -111,24 +115,15 @@ func copyShared(bin string) error {
 // noGo marks a page whose commands run without the go command.
 const noGo = "<!-- without go -->"
 
-// releaseCheck marks the next block as one that the gate leaves out.
-const releaseCheck = "<!-- release check -->"
-
-// step is one command of a page.
-type step struct {
-	line    int // of the command, from 1
-	command string
-	exit    int
-	want    []string
-	release bool // its block is a release check
-}
-
 func check(log io.Writer, sh shell, page string, update bool) (failed int, err error) {
 	text, err := os.ReadFile(page)
 	if err != nil {
 		return 0, err
 	}
-	steps := parse(string(text))
+	steps, err := parse(string(text))
+	if err != nil {
+		return 0, fmt.Errorf("%s:%w", page, err)
+	}
 	if !slices.ContainsFunc(steps, func(s step) bool { return !s.release }) {
 		return 0, fmt.Errorf("%s: no console block with a command for the gate", page)
 	}
@@ -144,7 +139,7 @@ func check(log io.Writer, sh shell, page string, update bool) (failed int, err e
 			fmt.Fprintf(log, "left to the release checks: %s:%d: $ %s\n", page, s.line, s.command)
 			continue
 		}
-		r := sh.run(s.command)
+		r := sh.run(s.folder + s.command)
 		if update && r.exit == s.exit {
 			shown[i] = refresh(r.lines, s.want)
 		}
@@ -160,39 +155,6 @@ func check(log io.Writer, sh shell, page string, update bool) (failed int, err e
 		err = os.WriteFile(page, []byte(rewrite(string(text), steps, shown)), 0o644)
 	}
 	return failed, err
-}
-
-func parse(text string) []step {
-	var steps []step
-	var in, release bool
-	lines := strings.Split(text, "\n")
-	for i, line := range lines {
-		switch {
-		case strings.HasPrefix(line, "```"):
-			in = !in && strings.TrimSpace(line) == "```console"
-			release = i > 0 && lines[i-1] == releaseCheck
-		case !in:
-		case strings.HasPrefix(line, "$ "):
-			s := newStep(i+1, line[2:])
-			s.release = release
-			steps = append(steps, s)
-		case len(steps) > 0:
-			s := &steps[len(steps)-1]
-			s.want = append(s.want, line)
-		}
-	}
-	return steps
-}
-
-var exitNote = regexp.MustCompile(`\s+# exit (\d+)$`)
-
-func newStep(line int, command string) step {
-	s := step{line: line, command: command}
-	if m := exitNote.FindStringSubmatch(command); m != nil {
-		s.exit, _ = strconv.Atoi(m[1])
-		s.command = strings.TrimSuffix(command, m[0])
-	}
-	return s
 }
 
 // matches compares output with a page's lines and their wildcards.

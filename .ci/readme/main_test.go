@@ -15,14 +15,14 @@ func TestCheck(t *testing.T) {
 		{"wildcards", "$ seq 10 14\n10\n…\n…4", 0},
 		{"other output", "$ echo a\nb", 1},
 		{"more output", "$ seq 2\n1", 1},
-		{"expected exit", "$ exit 3 # exit 3", 0},
-		{"other exit", "$ exit 3 # exit 1\n$ false", 2},
+		{"other exit", "$ exit 3\n$ false", 2},
+		{"cd", "$ cd /tmp/\n$ ls\npage.md\n$ ls $CHECKOUT/main.go\n…/main.go", 0},
 		{"progress", "$ echo 'simtest: TestKV: no violations in seeds 1-4 so far (15s)'; echo PASS\nPASS", 0},
 		{"slow build", "$ echo 'guest: still compiling kvd; a first build takes minutes'; echo PASS\nPASS", 0},
 		{"own tmp", "$ ls /tmp/\npage.md\n$ ls /tmp/*.md\n/tmp/page.md", 0},
 		{"program in own tmp", "$ echo echo ran > /tmp/x; chmod +x /tmp/x\n$ /tmp/x\nran", 0},
 		{"with go", "$ go env GOCACHE >/dev/null", 0},
-		{"without go", "$ command -v go # exit 1\n$ command -v gofmt >/dev/null # " + noGo, 0},
+		{"without go", "$ ! command -v go\n$ command -v gofmt >/dev/null # " + noGo, 0},
 		{"own bin", "$ cd \"$GOBIN\"; echo echo installed >ls; chmod +x ls\n$ ls\ninstalled", 0},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -37,8 +37,36 @@ func TestCheck(t *testing.T) {
 	}
 }
 
+func TestCommentsBeforeABlock(t *testing.T) {
+	for text, want := range map[string]int{
+		"<!-- exit 0 3 -->\n" + console("$ true\n$ exit 3"):                                0,
+		"<!-- exit 3 0 -->\n" + console("$ true\n$ exit 3"):                                2,
+		"<!-- exit 1 -->\n" + console("$ false") + console("$ false"):                      1,
+		"<!-- in /tmp/ -->\n<!-- run echo a | tee x -->\n" + console("$ cat x\na"):         0,
+		"<!-- run false -->\n" + console("$ true"):                                         1,
+		"<!-- in /tmp/ -->\n" + console("$ ls page.md\npage.md") + console("$ ls page.md"): 1,
+		"<!-- in /tmp/none -->\n" + console("$ true"):                                      1,
+	} {
+		sh := shell{tmp: t.TempDir()}
+		page := filepath.Join(sh.tmp, "page.md")
+		write(t, page, text)
+		var log strings.Builder
+		if failed, err := check(&log, sh, page, true); err != nil || failed != want {
+			t.Errorf("%s%d commands failed, want %d; error %v\n%s", text, failed, want, err, &log)
+		}
+		if got, err := os.ReadFile(page); err != nil || string(got) != text {
+			t.Errorf("an update has changed\n%sto\n%serror %v", text, got, err)
+		}
+	}
+	for _, comment := range []string{"<!-- exit 1 1 -->", "<!-- exit one -->"} {
+		if _, err := parse(comment + "\n" + console("$ false")); err == nil {
+			t.Errorf("%s is accepted before one command", comment)
+		}
+	}
+}
+
 func TestOnlyTheGateLeavesOutAReleaseCheck(t *testing.T) {
-	marked := releaseCheck + "\n```console\n$ false\n```\n"
+	marked := "<!-- release check -->\n```console\n$ false\n```\n"
 	page := filepath.Join(t.TempDir(), "page.md")
 	write(t, page, marked+console("$ exit 2"))
 	for gate, want := range map[bool]int{true: 1, false: 2} {

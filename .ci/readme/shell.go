@@ -32,10 +32,8 @@ type result struct {
 var progress = regexp.MustCompile(`(?m)^(simtest: .* so far \(.*\)|guest: still compiling .*)\n`)
 
 func (sh shell) run(command string) result {
-	// The report of a failure has standard error, and so all that a filter has hidden.
-	command = strings.Replace(command, " | grep ", " | tee /dev/stderr | grep ", 1)
 	// The folder goes through a variable, so that bash does not split or expand its name.
-	cmd := exec.Command("bash", "-c", strings.ReplaceAll(" "+command, " /tmp/", ` "$PAGE_TMP"/`))
+	cmd := exec.Command("bash", "-c", "CHECKOUT=$PWD\n"+strings.ReplaceAll(" "+command, " /tmp/", ` "$PAGE_TMP"/`))
 	cmd.Env = append(os.Environ(), "PAGE_TMP="+sh.tmp, "DISTSIM_UNTIMED=1", "GOBIN="+sh.bin, "PATH="+sh.bin+string(os.PathListSeparator)+cmp.Or(sh.path, os.Getenv("PATH")))
 	var stderr strings.Builder
 	cmd.Stderr = &stderr

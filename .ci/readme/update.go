@@ -13,7 +13,9 @@ const gap = "…"
 func rewrite(text string, steps []step, shown [][]string) string {
 	lines := strings.Split(text, "\n")
 	for i, s := range slices.Backward(steps) {
-		lines = slices.Replace(lines, s.line, s.line+len(s.want), shown[i]...)
+		if !s.hidden {
+			lines = slices.Replace(lines, s.line, s.line+len(s.want), shown[i]...)
+		}
 	}
 	return strings.Join(lines, "\n")
 }

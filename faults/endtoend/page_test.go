@@ -19,14 +19,14 @@ import (
 	"distsim/sim/simtest"
 )
 
-// docs/faults.md is made from what the types say of themselves and from their golden
+// docs/reference/faults.md is made from what the types say of themselves and from their golden
 // stories, so that it cannot be out of date: go test ./faults/endtoend -update rewrites it.
 func TestFaultsPage(t *testing.T) {
 	page := faultsPage(t)
 	if leak := goSpelling.Find(codeSpan.ReplaceAll(page, nil)); leak != nil {
-		t.Errorf("docs/faults.md has the Go spelling %q in its prose: extend inPlanTerms, or reword the comment", leak)
+		t.Errorf("docs/reference/faults.md has the Go spelling %q in its prose: extend inPlanTerms, or reword the comment", leak)
 	}
-	golden.File(t, "docs/faults.md", page)
+	golden.File(t, "docs/reference/faults.md", page)
 }
 
 // A tilde stands for a backquote. faultsPage fills in {standard kinds} and {handlers}.
@@ -208,12 +208,12 @@ func faultsPage(t *testing.T) []byte {
 		name := reflect.TypeOf(f).Name()
 		doc := docs[name]
 		if doc == "" {
-			t.Errorf("docs/faults.md has nothing to say of %s: write a comment on the type %s", f.Kind(), name)
+			t.Errorf("docs/reference/faults.md has nothing to say of %s: write a comment on the type %s", f.Kind(), name)
 		}
 		fmt.Fprintf(&page, "\n## %s\n\n%s\n%s", f.Kind(), inPlanTerms(f, doc), conditions(f.Kind()))
 		stories := storiesOf(t, f.Kind())
 		if len(stories) == 0 {
-			t.Logf("docs/faults.md has no section on %s: go test ./faults/endtoend -update writes it, from the comment on the type %s and a story of one that is drawn; read both", f.Kind(), name)
+			t.Logf("docs/reference/faults.md has no section on %s: go test ./faults/endtoend -update writes it, from the comment on the type %s and a story of one that is drawn; read both", f.Kind(), name)
 			tellDrawn(t, f.Kind())
 			stories = storiesOf(t, f.Kind())
 		}

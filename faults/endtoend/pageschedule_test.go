@@ -11,7 +11,7 @@ import (
 )
 
 func TestGuestsPageHasTheRecipes(t *testing.T) {
-	const name = "docs/guest-runs.md"
+	const name = "docs/programs/guest-runs.md"
 	const begin, end = "<!-- begin generated: recipes -->\n\n", "\n\n<!-- end generated: recipes -->"
 	page, err := os.ReadFile("../../" + name)
 	if err != nil {

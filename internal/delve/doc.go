@@ -2,5 +2,5 @@
 // that reports print, and explains why a run cannot stop there. The stop itself is a [sim.Breakpoint]; to
 // a Go guest, Delve attaches.
 //
-// docs/guest-reference.md#stop-a-go-guest says where it stops.
+// docs/programs/guest-reference.md#stop-a-go-guest says where it stops.
 package delve

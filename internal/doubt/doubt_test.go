@@ -37,14 +37,14 @@ func TestTheRemedyComesFirst(t *testing.T) {
 }
 
 func TestTheManualHasEveryName(t *testing.T) {
-	page, err := os.ReadFile("../../docs/runs.md")
+	page, err := os.ReadFile("../../docs/reference/runs.md")
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, k := range Kinds {
 		row := fmt.Sprintf("| `%s` | %v | %s |", k.Name, k.Class, k.Meaning)
 		if k.Class != Scope && !strings.Contains(string(page), row) {
-			t.Errorf("docs/runs.md lacks the row\n%s", row)
+			t.Errorf("docs/reference/runs.md lacks the row\n%s", row)
 		}
 	}
 }

@@ -58,7 +58,7 @@ func (d Demand) Check() error {
 	case given != 1:
 		return errors.New("a Demand needs exactly one of Strikes, During, Overlap and Mark")
 	case kind != "" && !known:
-		return fmt.Errorf("a Demand names the unknown fault kind %q; %s", kind, cmp.Or(spelling.SkewHint(string(kind)), "see docs/faults.md"))
+		return fmt.Errorf("a Demand names the unknown fault kind %q; %s", kind, cmp.Or(spelling.SkewHint(string(kind)), "see docs/reference/faults.md"))
 	case d.Runs < 0:
 		return fmt.Errorf("a Demand has Runs %d; want 1 or more, or 0 for the default", d.Runs)
 	}

@@ -63,7 +63,7 @@ type System struct {
 	// Demand is what many runs together must have exercised.
 	Demand []Demand
 
-	// Accept names the doubts that do not keep a test or hunt from passing; see docs/runs.md#doubts.
+	// Accept names the doubts that do not keep a test or hunt from passing; see docs/reference/runs.md#doubts.
 	Accept doubt.Accepted
 
 	// ClientsFinish adds two liveness properties of clients that are guests. Once all faults have healed, no operation
@@ -87,7 +87,7 @@ type System struct {
 	Setup func() sim.Node
 
 	// Startup is what a run that generates its faults waits for before they and the clients begin. Nil: the servers
-	// that are guests and open a TCP port within 30 seconds. Without a Setup, some seeds do not wait: see docs/guest-runs.md#themes.
+	// that are guests and open a TCP port within 30 seconds. Without a Setup, some seeds do not wait: see docs/programs/guest-runs.md#themes.
 	Startup *Startup
 
 	// NoDeadline says that Quiet is only a guess. If work that is unfinished by then ends within another hour of

@@ -1,7 +1,7 @@
 package semantics
 
 // This file is the table of all rules. The value of a rule is the first version that has it. Its comment says what it
-// is about, and how that behaves before and since that version; docs/plans.md is generated from those comments.
+// is about, and how that behaves before and since that version; docs/reference/plans.md is generated from those comments.
 
 // The runner, since version 2.
 const (

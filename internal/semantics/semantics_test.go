@@ -101,10 +101,10 @@ func TestARuleAppliesFromItsVersionOn(t *testing.T) {
 
 func TestManualHasTheTable(t *testing.T) {
 	const begin, end = "<!-- begin generated: semantics -->\n", "<!-- end generated: semantics -->\n"
-	head, rest, _ := strings.Cut(read(t, root+"/docs/plans.md"), begin)
+	head, rest, _ := strings.Cut(read(t, root+"/docs/reference/plans.md"), begin)
 	_, tail, found := strings.Cut(rest, end)
 	if !found {
-		t.Fatalf("docs/plans.md lacks the lines %q and %q", begin, end)
+		t.Fatalf("docs/reference/plans.md lacks the lines %q and %q", begin, end)
 	}
 	page := head + begin
 	for version := First + 1; version <= Current; version++ {
@@ -115,7 +115,7 @@ func TestManualHasTheTable(t *testing.T) {
 			}
 		}
 	}
-	golden.File(t, "docs/plans.md", []byte(page+"\n"+end+tail))
+	golden.File(t, "docs/reference/plans.md", []byte(page+"\n"+end+tail))
 }
 
 func TestEachRuleIsUsedAndTestedOnBothSides(t *testing.T) {

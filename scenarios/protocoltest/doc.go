@@ -9,5 +9,5 @@
 // [GuestRaft], [GuestTwoPhaseCommit] and [GuestLock] do the same for existing programs, which run as guests.
 //
 // Both methods panic if a required field is missing. If the State function of an adapter does not show what the servers
-// do, the test fails with the property "adapter". docs/own-protocol.md shows all adapters, and lists their properties.
+// do, the test fails with the property "adapter". docs/reference/own-protocol.md shows all adapters, and lists their properties.
 package protocoltest

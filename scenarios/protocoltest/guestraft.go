@@ -17,7 +17,7 @@ import (
 
 // GuestRaft adapts an existing key-value store on Raft, in which all servers vote. Mix, Retries and ExtraKeys are optional.
 //
-// Raft's invariants read the guest.State of the servers, whose fields docs/own-protocol.md lists. If the servers have
+// Raft's invariants read the guest.State of the servers, whose fields docs/reference/own-protocol.md lists. If the servers have
 // no guest.State, the test checks only the history and progress. That suits any store that needs a majority, such as
 // one based on Paxos.
 type GuestRaft struct {

@@ -17,7 +17,7 @@ func read(t *testing.T, path string) string {
 }
 
 func TestPageShowsWholeShortAdapters(t *testing.T) {
-	page := read(t, "../../docs/own-protocol.md")
+	page := read(t, "../../docs/reference/own-protocol.md")
 	code := read(t, "controls_test.go") + read(t, "mutants_test.go") + read(t, "core_test.go") + read(t, "operators_test.go")
 	code += shownWhole(t, page, "store_adapter_test.go", 40)
 	code += shownWhole(t, page, "set_adapter_test.go", 20)

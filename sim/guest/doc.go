@@ -12,7 +12,7 @@
 //		})
 //	}
 //
-// The client is a [Func], which records its operations with [Do]; docs/guests.md has the whole test.
+// The client is a [Func], which records its operations with [Do]; docs/programs/guests.md has the whole test.
 //
 // A guest is compiled against a patched copy of the local Go runtime, in which the seed decides the order of
 // goroutines and all randomness, and time is virtual. Its system calls go to the simulator. Each incarnation is
@@ -20,7 +20,7 @@
 //
 // Go guests need linux/amd64 or linux/arm64, the go command at run time, and no cgo. [Native] runs any other
 // program on linux/amd64, such as a database or a Python service, under ptrace.
-// docs/guests.md has examples, and docs/guest-reference.md the options and limits.
+// docs/programs/guests.md has examples, and docs/programs/guest-reference.md the options and limits.
 //
 // # Coverage with go test -cover
 //

@@ -12,7 +12,7 @@ import (
 )
 
 // A State shows values in a program's memory to invariants, fault targets and reports, as the fields of its view.
-// It has either Type or Prefix. The source of a Go program needs no edit; docs/own-protocol.md has an example.
+// It has either Type or Prefix. The source of a Go program needs no edit; docs/reference/own-protocol.md has an example.
 //
 // The fields are read when the server is at rest: all goroutines wait, none of them for a sync or in a stall, and none
 // holds a mutex of the struct. So no half-made change is seen, and some brief states are not seen at all.

@@ -24,7 +24,7 @@
 // or by setting its fields.
 //
 // For full control, write your own model in Config.Faults. Each kind of fault needs certain limits,
-// such as MaxDown for a crash (see docs/faults.md). A kind without them is an error,
+// such as MaxDown for a crash (see docs/reference/faults.md). A kind without them is an error,
 // because it would never be injected. So is a world with too few servers for any of the model's kinds.
 //
 // # A run
@@ -103,7 +103,7 @@
 //	simtest.History(t, w).By(c1).Unknown().None()
 //
 // A node's View method exposes its state to assertions, invariants and transcripts. Faults use two
-// view fields to find their targets: role (leader, follower and the other names in docs/sim.md),
+// view fields to find their targets: role (leader, follower and the other names in docs/reference/sim.md),
 // and section, the lock that a server or client holds. Add invariants when you build the world. They
 // are called after every event, with the node that handled it:
 //

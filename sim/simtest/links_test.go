@@ -26,7 +26,7 @@ var (
 func TestLinksOfTheManual(t *testing.T) {
 	repo := os.DirFS("../..")
 	pages := slices.DeleteFunc(filesOf(t, repo, ".md"), func(page string) bool {
-		return page == "cmd/simctl/cli/testdata/reference.md" // a part of docs/simctl.md, whose links are checked there
+		return page == "cmd/simctl/cli/testdata/reference.md" // a part of docs/reference/simctl.md, whose links are checked there
 	})
 	for _, problem := range brokenLinks(repo, append(pages, ".ci/README.md")...) {
 		t.Error(problem)

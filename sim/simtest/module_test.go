@@ -304,7 +304,7 @@ func newApp(t *testing.T) app {
 // setUpAsInTheManual makes go.mod and go.sum anew, for the code that the module has.
 func (a *app) setUpAsInTheManual(t *testing.T) {
 	t.Helper()
-	contains(t, pageText(t, "docs/guests.md"), "mod edit -replace=distsim=$PWD; go -C /tmp/kvd get -t . ")
+	contains(t, pageText(t, "docs/programs/guests.md"), "mod edit -replace=distsim=$PWD; go -C /tmp/kvd get -t . ")
 	a.complete = true
 	a.mustRun(t, "rm go.mod go.sum && go mod init example.com/app && go mod edit -replace=distsim="+shell.Quote(repository(t)))
 	a.mustRun(t, "go -C store get -t .")

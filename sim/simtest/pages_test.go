@@ -23,7 +23,7 @@ func TestCodeOfThePages(t *testing.T) {
 		code += string(text) + strings.ReplaceAll(string(text), "\n//\t", "\n")
 	}
 	shown := 0
-	for _, page := range []string{"README.md", "docs/built-in.md", "docs/tutorial.md", "docs/testing.md", "docs/sim.md", "docs/guests.md", "docs/availability.md"} {
+	for _, page := range []string{"README.md", "docs/protocols.md", "docs/tutorial.md", "docs/testing.md", "docs/reference/sim.md", "docs/programs/guests.md", "docs/reference/availability.md"} {
 		for _, block := range regexp.MustCompile("(?s)\n```go\n(.*?)```").FindAllStringSubmatch(pageText(t, page), -1) {
 			shown++
 			program := strings.HasPrefix(block[1], "package main\n") // TestSweepCommandsFromAnotherModule runs it

@@ -10,7 +10,7 @@ import (
 	"distsim/internal/dev/testlevel"
 )
 
-// docs/guests.md hunts these failures, and shows their seeds. Their worlds have audits, named servers and clients that crash.
+// docs/programs/guests.md hunts these failures, and shows their seeds. Their worlds have audits, named servers and clients that crash.
 func TestSweepServicesOfTheManualAreExplained(t *testing.T) {
 	testlevel.FurtherOnly(t)
 	t.Parallel()
@@ -21,7 +21,7 @@ func TestSweepServicesOfTheManualAreExplained(t *testing.T) {
 	explains := func(test string, seed int, want ...string) {
 		found, ok := app.run(t, fmt.Sprintf("SIM_SEEDS=%d-%d SIM_SHRINK=3s go test -vet=off -run %s", seed, seed, test))
 		if ok {
-			t.Fatalf("%s passes seed %d; take the seed that its command in docs/guests.md finds", test, seed)
+			t.Fatalf("%s passes seed %d; take the seed that its command in docs/programs/guests.md finds", test, seed)
 		}
 		contains(t, found, append(want, "Shrunk to ")...)
 	}

@@ -1,4 +1,4 @@
-// Command shop is the service on PostgreSQL that docs/guests.md tests. It has a bug.
+// Command shop is the service on PostgreSQL that docs/programs/guests.md tests. It has a bug.
 package main
 
 import (

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""The Python service that docs/guests.md tests. It sends each connection a new ticket number, and has a bug."""
+"""The Python service that docs/programs/guests.md tests. It sends each connection a new ticket number, and has a bug."""
 import socketserver
 import sqlite3
 

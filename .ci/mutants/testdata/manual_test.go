@@ -7,7 +7,7 @@ import (
 	"distsim/sim/simtest"
 )
 
-// These are the tests of docs/own-protocol.md with all their seeds. The release check kit_mutants adds them to scenarios/protocoltest.
+// These are the tests of docs/reference/own-protocol.md with all their seeds. The release check kit_mutants adds them to scenarios/protocoltest.
 
 func TestManualRaft(t *testing.T) {
 	simtest.Run(t, myRaft.Config(), func(_ *testing.T, w *sim.World) { myRaft.Build(w) })

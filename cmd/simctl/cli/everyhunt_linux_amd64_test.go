@@ -366,6 +366,6 @@ func TestReferencePagesHaveTheTableOfHunts(t *testing.T) {
 	case *update && found:
 		docs.write("runs.md", before+begin+huntsTable()+end+after)
 	case old != huntsTable():
-		t.Error("the table of hunts in docs/runs.md is missing or out of date: run go test ./cmd/simctl/cli -run ReferencePages -update")
+		t.Error("the table of hunts in docs/reference/runs.md is missing or out of date: run go test ./cmd/simctl/cli -run ReferencePages -update")
 	}
 }

@@ -18,11 +18,11 @@ import (
 
 // The reference pages are generated from the commands and the scenarios.
 func TestReferencePages(t *testing.T) {
-	head, err := os.ReadFile("testdata/reference.md") // the part of docs/simctl.md that is not generated
+	head, err := os.ReadFile("testdata/reference.md") // the part of docs/reference/simctl.md that is not generated
 	if err != nil {
 		t.Fatal(err)
 	}
-	pages := map[string]string{"docs/simctl.md": commandsPage(string(head)), "docs/scenarios.md": scenariosPage(), "docs/runs.md": pageWithSettings(t)}
+	pages := map[string]string{"docs/reference/simctl.md": commandsPage(string(head)), "docs/reference/scenarios.md": scenariosPage(), "docs/reference/runs.md": pageWithSettings(t)}
 	for name, text := range pages {
 		path := "../../../" + name
 		if flag.Lookup("update").Value.String() == "true" {

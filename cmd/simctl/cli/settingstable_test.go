@@ -67,13 +67,13 @@ func settingsTable() string {
 	return strings.ReplaceAll(text, "~", "`")
 }
 
-// pageWithSettings is docs/runs.md with the current table.
+// pageWithSettings is docs/reference/runs.md with the current table.
 func pageWithSettings(t *testing.T) string {
 	const begin, end = "<!-- begin generated: settings -->\n", "<!-- end generated: settings -->\n"
-	before, rest, _ := strings.Cut(sourcesOf(t, "../../../docs/runs.md"), begin)
+	before, rest, _ := strings.Cut(sourcesOf(t, "../../../docs/reference/runs.md"), begin)
 	_, after, found := strings.Cut(rest, end)
 	if !found {
-		t.Fatal("docs/runs.md has no place for the table of settings")
+		t.Fatal("docs/reference/runs.md has no place for the table of settings")
 	}
 	return before + begin + "\n" + settingsTable() + "\n" + end + after
 }

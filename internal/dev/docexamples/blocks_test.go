@@ -15,7 +15,7 @@ import (
 var (
 	private = regexp.MustCompile(`(^|/)(internal|testdata)(/|$)`)
 
-	// runByManual is the tests that the commands of docs/guests.md run.
+	// runByManual is the tests that the commands of docs/programs/guests.md run.
 	runByManual = regexp.MustCompile(`^testdata/guest(tutorial|postgres)/`)
 
 	// goLike also finds code that does not parse, such as a call with an ellipsis.

@@ -78,7 +78,7 @@ func refusalIn(t *testing.T, out string) string {
 // listedRefusals reads the manual's list, which the tracer's tests compare with its table. For each call it has
 // the refusal in native programs and that in Go guests; "" is none.
 func listedRefusals() map[string][2]string {
-	_, list, _ := strings.Cut(contentOf("../../../docs/guest-reference.md"), "<!-- begin generated: system calls -->")
+	_, list, _ := strings.Cut(contentOf("../../../docs/programs/guest-reference.md"), "<!-- begin generated: system calls -->")
 	list, _, _ = strings.Cut(list, "<!-- end generated")
 	refusal, name := regexp.MustCompile(`^(refused|reported): \w+`), regexp.MustCompile(`\w+`)
 	all := map[string][2]string{}

@@ -6,5 +6,5 @@
 // keep-alive and Linux's timeouts. It has no congestion control, and its segments are large, because each
 // costs an event.
 //
-// docs/guest-reference.md#network has the timeouts and the sizes of buffers.
+// docs/programs/guest-reference.md#network has the timeouts and the sizes of buffers.
 package network

@@ -8,7 +8,7 @@ import "golang.org/x/sys/unix"
 //
 // A line has the number of a call, who answers it for a native program, whether a stall can delay it there, and its
 // support for native programs and for Go guests. table.go explains the columns, and notes.go has the notes.
-// After a change, "go test -run Manual -update" rewrites the list in docs/guest-reference.md.
+// After a change, "go test -run Manual -update" rewrites the list in docs/programs/guest-reference.md.
 func systemCalls() []topic {
 	return []topic{
 		{"Descriptors", []systemCall{

@@ -102,7 +102,7 @@ func verdictOn(t *testing.T, number int) uint32 {
 
 func TestManualListsTheTable(t *testing.T) {
 	const (
-		page  = "../../../docs/guest-reference.md"
+		page  = "../../../docs/programs/guest-reference.md"
 		begin = "<!-- begin generated: system calls -->\n"
 		end   = "<!-- end generated: system calls -->\n"
 	)

@@ -5,7 +5,7 @@
 // A tracer is the simulator's own executable, started again with the variable [Env]. It serves one incarnation, and
 // every process of the program is its direct child. It guards against accidents, and is no sandbox.
 //
-// docs/guest-reference.md#native-programs says what a program observes.
+// docs/programs/guest-reference.md#native-programs says what a program observes.
 //
 // # The way of a call
 //

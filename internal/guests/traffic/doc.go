@@ -13,6 +13,6 @@
 //
 // Any bytes are valid input, and the memory of a connection is bounded.
 //
-// Runs are decoded if they keep their records, or check recovery. docs/guest-reference.md#the-text-of-packets has the
-// format of each protocol, and docs/guest-reference.md#passwords what is left out.
+// Runs are decoded if they keep their records, or check recovery. docs/programs/guest-reference.md#the-text-of-packets has the
+// format of each protocol, and docs/programs/guest-reference.md#passwords what is left out.
 package traffic

@@ -178,7 +178,7 @@ type Declaration struct {
 	// Demand is what a hunt must have exercised; one that has not is inconclusive.
 	Demand []run.Demand
 
-	// Accept names the doubts that do not keep a hunt from passing; see docs/runs.md#doubts.
+	// Accept names the doubts that do not keep a hunt from passing; see docs/reference/runs.md#doubts.
 	Accept []string
 
 	// AllowNoSuccess lets the runs of a hunt pass although no operation succeeds in any of them, as in a

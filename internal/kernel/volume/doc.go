@@ -5,7 +5,7 @@
 // sync or the luck of a crash applies it to the durable side. The package draws nothing and has no timers:
 // the kernel decides when a sync ends and what a crash keeps.
 //
-// docs/guest-reference.md#file-systems has the rules of each file system, and their differences from Linux.
+// docs/programs/guest-reference.md#file-systems has the rules of each file system, and their differences from Linux.
 //
 // # Design
 //

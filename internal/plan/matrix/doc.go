@@ -10,7 +10,7 @@
 //	report.go   their results
 //	summary.go  those results as text
 //
-// docs/guest-runs.md#rows-and-columns says which requests have rows.
+// docs/programs/guest-runs.md#rows-and-columns says which requests have rows.
 //
 // # Order and length
 //

@@ -46,7 +46,7 @@ func (k Kind) name() string {
 	return strconv.Itoa(k.Count) + " " + k.Kind
 }
 
-// reason follows "When a fault counts" in docs/faults.md.
+// reason follows "When a fault counts" in docs/reference/faults.md.
 func (k Kind) reason() string {
 	switch {
 	case k.Planned == 0:

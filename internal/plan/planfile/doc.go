@@ -8,7 +8,7 @@
 // gives the same bytes. Limits: comments are not kept, and the parts of YAML
 // that make one text mean another (anchors, tags, merges) are refused.
 //
-// The format, key by key, is in docs/plans.md.
+// The format, key by key, is in docs/reference/plans.md.
 //
 // Contents: decode.go plans and their parts · entry.go faults · identity.go
 // events and decisions · override.go fixed decisions · workload.go, operation.go, verbatim.go operations ·

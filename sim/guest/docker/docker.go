@@ -1,6 +1,6 @@
 // Package docker runs a container image as a guest, without Docker, root or namespaces.
 //
-// [Image.Program] returns a guest.Program, whose method Node makes a server; see docs/images.md.
+// [Image.Program] returns a guest.Program, whose method Node makes a server; see docs/programs/images.md.
 //
 // The programs of an image run with the user's rights, and in no sandbox.
 package docker

@@ -1,6 +1,6 @@
 // Package compose makes a test of a Compose project: its services become nodes, and x-sim becomes a simtest.Config.
 //
-// docs/compose-reference.md has the keys, and the rules for test templates.
+// docs/programs/compose-reference.md has the keys, and the rules for test templates.
 //
 // # Design
 //

@@ -17,7 +17,7 @@ import (
 	"distsim/sim/simtest"
 )
 
-// ofTheManual lists the services of docs/guests.md. Their sources have the bugs, and the correct mode has that page's fixes.
+// ofTheManual lists the services of docs/programs/guests.md. Their sources have the bugs, and the correct mode has that page's fixes.
 func ofTheManual() []subject {
 	all := []subject{
 		{name: "kvd", define: kvd, Intolerant: []string{"posix"}, Bugs: []bug{{Name: "no-sync", Cause: "linearizable: stale read", Exempt: "later writes repair the key"}}},

@@ -55,7 +55,7 @@
 //
 // # Changes
 //
-// A change is a comma-separated list of what-if commands (docs/simctl.md); the browser shows yours in that form, ready to
+// A change is a comma-separated list of what-if commands (docs/reference/simctl.md); the browser shows yours in that form, ready to
 // copy. Lessons have two more. `about PROPERTY` selects another property. `over 20 seeds` makes that many runs, at most
 // 10,000, each with its own faults unless the change edits them.
 //

@@ -100,7 +100,7 @@ func TestCatalogue(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	page, err := os.ReadFile("../../../../docs/course.md")
+	page, err := os.ReadFile("../../../../docs/teaching.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -112,7 +112,7 @@ func TestCatalogue(t *testing.T) {
 			t.Errorf("%s: %d minutes, teaches %q", l.Name, l.Minutes, l.Teaches)
 		}
 		if !strings.Contains(string(page), fmt.Sprintf("\n| `%s` | %d |", l.Name, l.Minutes)) {
-			t.Errorf("docs/course.md has no row for %s and its %d minutes", l.Name, l.Minutes)
+			t.Errorf("docs/teaching.md has no row for %s and its %d minutes", l.Name, l.Minutes)
 		}
 	}
 }
@@ -148,7 +148,7 @@ func TestRecordingsEndTheirLessons(t *testing.T) {
 
 // The lesson that the teacher's page shows can be played.
 func TestExample(t *testing.T) {
-	page, err := os.ReadFile("../../../../docs/course.md")
+	page, err := os.ReadFile("../../../../docs/teaching.md")
 	if err != nil {
 		t.Fatal(err)
 	}

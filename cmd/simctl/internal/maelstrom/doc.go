@@ -8,5 +8,5 @@
 // verdicts.go and success.go what all workloads check · echo.go, set.go, topology.go, counter.go, kv.go, kafka.go,
 // kafka_v1.go, txn.go, keys.go the workloads · package program how each language runs.
 //
-// docs/maelstrom.md has the differences from Maelstrom, and the format of operations in plans.
+// docs/programs/maelstrom.md has the differences from Maelstrom, and the format of operations in plans.
 package maelstrom

@@ -42,7 +42,7 @@ func (g *plainGrantor) Step(env *sim.Env, from sim.NodeID, m sim.Message) {
 	}
 }
 
-// grantor has the method that docs/sim.md shows.
+// grantor has the method that docs/reference/sim.md shows.
 type grantor struct{ plainGrantor }
 
 func (g *grantor) Display(d *sim.Display) {

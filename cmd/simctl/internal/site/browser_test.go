@@ -23,7 +23,7 @@ import (
 	"distsim/scenarios"
 )
 
-var picture = flag.String("picture", "", "write the picture of docs/course.md to this `file`")
+var picture = flag.String("picture", "", "write the picture of docs/teaching.md to this `file`")
 
 const markup = `</script><img src=x onerror=alert(1)>`
 

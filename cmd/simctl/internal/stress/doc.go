@@ -48,5 +48,5 @@
 //	doubts.go        what the flags have named, and was not tested
 //	debug.go         one run under Delve
 //
-// docs/stress.md has the rules and limits that users see.
+// docs/programs/stress.md has the rules and limits that users see.
 package stress

@@ -2,7 +2,7 @@ package stress
 
 import "distsim/internal/lazyregexp"
 
-// A limit is something that a guest lacks without refusing a system call; see "Limits" in docs/guest-reference.md.
+// A limit is something that a guest lacks without refusing a system call; see "Limits" in docs/programs/guest-reference.md.
 type limit struct {
 	sign   lazyregexp.Regexp
 	reason string

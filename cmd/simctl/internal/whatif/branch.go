@@ -3,7 +3,7 @@
 // [Start] returns the first run's Branch, [Branch.With] applies a change such as "fault 1 for 100ms", and [Branch.Run] runs it.
 //
 // Lessons write their experiments this way, and the site keeps them in its links. Each change is an
-// edit of the plan, so the changed run can be saved and replayed like any other. docs/simctl.md
+// edit of the plan, so the changed run can be saved and replayed like any other. docs/reference/simctl.md
 // lists the changes.
 //
 // Contents: branch.go a run and how it came about · change.go faults, parameters and futures ·

@@ -1,2 +1,2 @@
-// Package availability has the tests of latencies, outages, regions and experiments, and the code of docs/availability.md.
+// Package availability has the tests of latencies, outages, regions and experiments, and the code of docs/reference/availability.md.
 package availability

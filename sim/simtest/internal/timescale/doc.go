@@ -12,5 +12,5 @@
 // succeeds, from 1s to 10s, without the setup. Their long_fault is a minute, or less if idle time is expensive.
 // Their recovery_phase is the fault phase, 10 timeouts and a minute.
 //
-// docs/plans.md#parameters-of-a-test lists the other parameters that a seed writes.
+// docs/reference/plans.md#parameters-of-a-test lists the other parameters that a seed writes.
 package timescale

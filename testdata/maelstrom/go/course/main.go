@@ -1,4 +1,4 @@
-// Course is the program of docs/maelstrom.md. It solves challenge 3b of Gossip Glomers, but not 3c; retry.diff fixes that.
+// Course is the program of docs/programs/maelstrom.md. It solves challenge 3b of Gossip Glomers, but not 3c; retry.diff fixes that.
 package main
 
 import (

@@ -140,7 +140,7 @@ type drafter struct {
 
 func (d *drafter) write(request Request) (string, error) {
 	p := &Project{}
-	head := "# The services and the test for simctl test. See docs/compose.md.\n"
+	head := "# The services and the test for simctl test. See docs/programs/compose.md.\n"
 	var err error
 	d.reader, err = open(request)
 	if errors.Is(err, errNoFiles) {
@@ -149,7 +149,7 @@ func (d *drafter) write(request Request) (string, error) {
 		d.add("server", "command: "+todo, "The service under test. It runs in this folder. Add image: postgres or redis as further services.")
 	} else if err == nil {
 		p, err = d.draftServices()
-		head = fmt.Sprintf("# What simctl test needs beyond %s. Docker does not read this file. See docs/compose.md.\n", printable(strings.Join(p.Files, " and ")))
+		head = fmt.Sprintf("# What simctl test needs beyond %s. Docker does not read this file. See docs/programs/compose.md.\n", printable(strings.Join(p.Files, " and ")))
 	}
 	if err != nil {
 		return "", err

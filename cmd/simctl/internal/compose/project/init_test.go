@@ -53,7 +53,7 @@ CMD wrong
   search: {image: elasticsearch, privileged: true}
 `}.write(t)
 	draft, text := initialize(t, Request{Dir: dir})
-	equal(t, "file", regexp.MustCompile(`date: \S+`).ReplaceAllString(text, "date: SOON"), `# What simctl test needs beyond compose.yaml. Docker does not read this file. See docs/compose.md.
+	equal(t, "file", regexp.MustCompile(`date: \S+`).ReplaceAllString(text, "date: SOON"), `# What simctl test needs beyond compose.yaml. Docker does not read this file. See docs/programs/compose.md.
 services:
   cache:
     # The installed server. Note that valkey/valkey is another server than Redis, and may fail in other ways.

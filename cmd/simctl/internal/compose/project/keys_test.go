@@ -59,7 +59,7 @@ func TestRulesHaveExactlyTheKeysOfTheSchema(t *testing.T) {
 }
 
 func TestManualGivesEachKeyOfAServiceItsTreatment(t *testing.T) {
-	page, err := os.ReadFile("../../../../../docs/compose-reference.md")
+	page, err := os.ReadFile("../../../../../docs/programs/compose-reference.md")
 	must(t, err)
 	for _, r := range rules {
 		if r.under != "services.*" {

@@ -51,7 +51,7 @@ func TestRefusals(t *testing.T) {
 		{services("x-sim: {check: TODO}"), "x-sim.check", "replace TODO", ""},
 		{services("x-sim: {faults: crash}"), "x-sim.faults", "want a list", ""},
 		{services("x-sim: {faults: [partitions]}"), "x-sim.faults", "did you mean partition?", ""},
-		{services("x-sim: {faults: [everything]}"), "x-sim.faults", "docs/faults.md lists them", ""},
+		{services("x-sim: {faults: [everything]}"), "x-sim.faults", "docs/reference/faults.md lists them", ""},
 		{services("x-sim: {recovery: 30}"), "x-sim.recovery", "such as 30s", ""},
 		{services("x-sim: {recovery: -1s}"), "x-sim.recovery", "positive", ""},
 		{services("include: [a.yaml]").with("a.yaml", "x-sim: {check: kv}"), "x-sim", "a.yaml is included", ""},

@@ -156,7 +156,7 @@ func TestAnExtraFindingIsShrunkOnlyWithStrict(t *testing.T) {
 
 func TestThePlanOfTheManualRuns(t *testing.T) {
 	needs(t, "python3")
-	page, err := os.ReadFile(root + "/docs/maelstrom.md")
+	page, err := os.ReadFile(root + "/docs/programs/maelstrom.md")
 	if err != nil {
 		t.Fatal(err)
 	}

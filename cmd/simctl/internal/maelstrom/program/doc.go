@@ -7,5 +7,5 @@
 // that use the C library · lockstep.go the simulator's side of the turns · traced.go all other programs ·
 // trouble.go what the real machine does to a process · preamble/ the programs' side.
 //
-// docs/maelstrom.md#languages says what each preamble replaces, and docs/maelstrom.md#the-lockstep-protocol defines the turns.
+// docs/programs/maelstrom.md#languages says what each preamble replaces, and docs/programs/maelstrom.md#the-lockstep-protocol defines the turns.
 package program

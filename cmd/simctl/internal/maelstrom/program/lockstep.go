@@ -17,7 +17,7 @@ import (
 	"distsim/internal/guests/stdio"
 )
 
-// protocolVersion is that of the lockstep protocol, which docs/maelstrom.md describes.
+// protocolVersion is that of the lockstep protocol, which docs/programs/maelstrom.md describes.
 const protocolVersion = "1"
 
 const (

@@ -12,5 +12,5 @@
 //	history.go  its rows about servers
 //	page.go     the run for the player
 //
-// docs/stress.md#servers-and-rpcs says what a report can show.
+// docs/programs/stress.md#servers-and-rpcs says what a report can show.
 package cluster

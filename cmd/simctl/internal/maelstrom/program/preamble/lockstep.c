@@ -1,5 +1,5 @@
 // The lockstep preamble for programs that reach Linux through glibc, such as those in Rust, C and C++. It is
-// preloaded, so its functions replace glibc's. docs/maelstrom.md describes the protocol.
+// preloaded, so its functions replace glibc's. docs/programs/maelstrom.md describes the protocol.
 //
 // Threads are real, but only the one that holds the baton runs, so no state here needs a lock. The seed picks the
 // next holder. When no thread can run, the turn ends. System calls that bypass glibc are not seen.

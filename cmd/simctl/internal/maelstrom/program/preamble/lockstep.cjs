@@ -1,4 +1,4 @@
-// The preamble for Node.js: node --require lockstep.cjs PROGRAM. It speaks the lockstep protocol of docs/maelstrom.md.
+// The preamble for Node.js: node --require lockstep.cjs PROGRAM. It speaks the lockstep protocol of docs/programs/maelstrom.md.
 //
 // Timers, immediates and standard input move to a virtual event loop, which the real one runs one task at a time.
 // Promises, uncaught errors, standard output and files remain Node's own. File requests finish before the next task,

@@ -1,4 +1,4 @@
-"""Runs a Python program in lockstep with the simulator, on CPython 3.9 or later. docs/maelstrom.md has the protocol.
+"""Runs a Python program in lockstep with the simulator, on CPython 3.9 or later. docs/programs/maelstrom.md has the protocol.
 
 Threads are real, but only one runs at a time, until it waits. When all of them wait, the turn ends. Clocks, randomness
 and blocking calls are replaced in the interpreter's built-in modules, before the library that rests on them is loaded.
