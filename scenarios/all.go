@@ -19,7 +19,7 @@
 //   - JudgeBy adds a checker that reads the state of the nodes.
 //   - PrepareBy supplies the history that is checked.
 //   - ComesToRest states which work must end once the faults have healed.
-//   - Probes adds coverage probes.
+//   - Probes adds coverage points.
 //
 // The built-in scenarios are in one folder for each family under scenarios/internal.
 package scenarios

@@ -99,7 +99,7 @@ func TestCoverage(t *testing.T) {
 		"            never took effect: wipe (never generated)",
 		"            never took effect: isolate (skipped)",
 		"operations  1 (1 ok), none concurrent with another on the same data",
-		`probes      never reached: "never asked"`,
+		`coverage    never reached: "never asked"`,
 	}
 	if got := all.Lines(); !slices.Equal(got, want) {
 		t.Errorf("in words\n%q, want\n%q", got, want)

@@ -31,7 +31,7 @@ func classes() []class {
 	}
 }
 
-// Lines describes the coverage for people: the faults, the operations, and the coverage probes that
+// Lines describes the coverage for people: the faults, the operations, and the coverage points that
 // were never reached. Each line has a label, or spaces, in its first 12 columns.
 func (c *Coverage) Lines() []string {
 	if c == nil || c.Runs == 0 {
@@ -72,7 +72,7 @@ func (c *Coverage) Lines() []string {
 	add("late", c.LateLines()...)
 	add("commands", c.commandLines()...)
 	if probes := c.unreached(); len(probes) > 0 {
-		add("probes", "never reached: "+strings.Join(probes, ", "))
+		add("coverage", "never reached: "+strings.Join(probes, ", "))
 	}
 	add("outages", c.outages()...)
 	for _, x := range c.Tolerated {
@@ -230,7 +230,7 @@ func (c *Coverage) idleKinds() []string {
 	return noeffect.Lines("never took effect: ", idle, sum(c.Faults, faults.Cuts).Struck > 0)
 }
 
-// unreached lists the coverage probes that no run reached.
+// unreached lists the coverage points that no run reached.
 func (c *Coverage) unreached() []string {
 	var out []string
 	for _, m := range c.Marks {

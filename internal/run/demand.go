@@ -40,7 +40,7 @@ func (d Demand) String() string {
 	case d.Overlap:
 		return "two concurrent operations on the same key"
 	default:
-		return fmt.Sprintf("coverage probe %q", d.Mark)
+		return fmt.Sprintf("coverage point %q", d.Mark)
 	}
 }
 

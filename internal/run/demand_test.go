@@ -39,8 +39,8 @@ func TestDemandsTakeEnoughRuns(t *testing.T) {
 		all.Add(&one)
 	}
 	if missing, open := all.Missing(), all.Open(); len(missing) != 1 || len(open) != 1 ||
-		missing[0].String() != `required coverage not reached: coverage probe "x" (100 runs)` ||
-		open[0].String() != `required coverage not reached yet: coverage probe "y" (100 runs; it is judged after 1000)` {
+		missing[0].String() != `required coverage not reached: coverage point "x" (100 runs)` ||
+		open[0].String() != `required coverage not reached yet: coverage point "y" (100 runs; it is judged after 1000)` {
 		t.Errorf("missing %v, open %v", missing, open)
 	}
 }

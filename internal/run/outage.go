@@ -43,7 +43,7 @@ func (o *Outages) of(seed uint64, most time.Duration) (plan []faults.Entry) {
 	return plan
 }
 
-// countProbes takes the coverage probes that are not in the trace.
+// countProbes takes the coverage points that are not in the trace.
 func (t *attempt) countProbes() {
 	if t.opt.Thorough && t.setup.Probes != nil {
 		t.result.probes = t.setup.Probes()

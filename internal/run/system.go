@@ -143,7 +143,7 @@ type Setup struct {
 	// Rest says what the system has finished soon after its clients; nil: nothing is checked.
 	Rest *Rest
 
-	// Probes counts coverage probes that are no records of the trace. Only a Thorough run reports them.
+	// Probes counts coverage points that are no records of the trace. Only a Thorough run reports them.
 	Probes func() []Mark
 
 	// Measures takes the figures of the run, as things stand; nil: there are none.

@@ -60,7 +60,7 @@ const (
 	Aborted                  // it never takes effect
 )
 
-// transferCommitted is a coverage probe. A bank that aborts every transfer violates no property.
+// transferCommitted is a coverage point. A bank that aborts every transfer violates no property.
 const transferCommitted = "transfer committed"
 
 // Config returns [simtest.Standard] with checks that the history is strictly serializable, and that no transaction

@@ -6,7 +6,7 @@ import (
 	"distsim/sim"
 )
 
-// These coverage probes are required. A Raft that refuses all its operators' requests violates no property.
+// These coverage points are required. A Raft that refuses all its operators' requests violates no property.
 const (
 	votersChanged         = "voters changed"
 	leadershipTransferred = "leadership transferred"

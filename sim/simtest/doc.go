@@ -120,6 +120,6 @@
 //
 // A passing test prints what its runs covered. It fails if no run reaches its required coverage:
 //
-//	cfg.Marks = simtest.MarksIn(".") // the coverage probes, such as env.Reached("snapshot installed")
+//	cfg.Marks = simtest.MarksIn(".") // the coverage points, such as env.Reached("snapshot installed")
 //	cfg.Demand = []simtest.Demand{{During: "crash"}, {Overlap: true}, {Mark: "snapshot installed"}}
 package simtest

@@ -64,7 +64,7 @@ type Outcome struct {
 //   - Operations is the history of the clients.
 //   - Trace has the trace, with every record if Config.Records is set.
 //   - Properties has the verdict on each property that was judged.
-//   - Coverage counts the faults and coverage probes of the run.
+//   - Coverage counts the faults and coverage points of the run.
 //   - Unapplied lists the parts of the plan that had no effect.
 //   - OutsideModel says why the faults of the plan lie outside the fault model, or is nil.
 //

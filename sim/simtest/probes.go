@@ -13,7 +13,7 @@ import (
 	"strings"
 )
 
-// MarksIn returns the coverage probes in the Go sources of the given directories: the string literals
+// MarksIn returns the coverage points in the Go sources of the given directories: the string literals
 // passed to env.Reached outside test files. Use it for Config.Marks (go test runs in the package's
 // directory), or to compare a scenario's Marks with its sources. It panics if a directory has no Go
 // code, or code that does not parse.

@@ -114,7 +114,7 @@ func TestStepsWithAnotherResultAreFaulty(t *testing.T) {
 				panic("bug")
 			}
 		}, []int{3}},
-		{"coverage probe", Subject{}, func(t *ticker, env *sim.Env) {
+		{"coverage point", Subject{}, func(t *ticker, env *sim.Env) {
 			if pick(true, false, true) {
 				env.Reached("here")
 			}

@@ -173,7 +173,7 @@ func (t *tally) String() string {
 	add(t.clients, "quiet client message", "quiet client messages")
 	add(t.control, "packet without data", "packets without data")
 	add(t.notices, "message to self", "messages to self")
-	add(t.reached, "repeated coverage probe", "repeated coverage probes")
+	add(t.reached, "repeated coverage point", "repeated coverage points")
 	add(t.draws, "random choice", "random choices")
 	add(t.writes, "write", "writes")
 	add(t.syncs, "sync", "syncs")

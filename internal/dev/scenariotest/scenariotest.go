@@ -86,14 +86,14 @@ func MustFind(t *testing.T, all []*engine.Scenario, name string) *engine.Scenari
 	return s
 }
 
-// MustReachProbes hunts the first seeds, which must pass and reach every coverage probe.
+// MustReachProbes hunts the first seeds, which must pass and reach every coverage point.
 func MustReachProbes(t *testing.T, s *engine.Scenario, seeds uint64) {
 	t.Helper()
 	sweep.Only(t)
 	h := engine.Hunt{Scenario: s, From: 1, To: seeds, Workers: 2, Drawn: true}
 	r, err := h.Run(context.Background())
 	if err != nil || r.Exit() != 0 || len(r.Coverage.Marks) == 0 {
-		t.Fatalf("got error %v and report %+v, want a pass with coverage probes", err, r)
+		t.Fatalf("got error %v and report %+v, want a pass with coverage points", err, r)
 	}
 	for _, m := range r.Coverage.Marks {
 		if m.Times == 0 {

@@ -29,7 +29,7 @@ type Listener interface {
 // A Node is the sim.Node of a native program. With a Listener, set before it boots, it is a Shell.
 type Node interface{ SetListener(Listener) }
 
-// The coverage probes of services, which programs in a Go test do not have.
+// The coverage points of services, which programs in a Go test do not have.
 const (
 	SetupComplete = "antithesis: setup_complete"
 	UsesSDK       = "antithesis: an SDK is loaded" // only with Options.NeedsAssertions

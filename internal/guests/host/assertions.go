@@ -132,7 +132,7 @@ func (n *node) checkSDK(data []byte) {
 	}
 }
 
-// assert makes a property of Always and Unreachable, and a coverage probe of Sometimes and Reachable.
+// assert makes a property of Always and Unreachable, and a coverage point of Sometimes and Reachable.
 func (n *node) assert(a *assertion) {
 	name := fmt.Sprintf("%.200s", a.Message)
 	switch probe := a.Type != "always" && a.MustHit; {

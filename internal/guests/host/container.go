@@ -135,7 +135,7 @@ func (n *node) endCommand(succeeded bool, how string) {
 	}
 }
 
-// recordOfService makes coverage probes of what an SDK writes, and passes on the reports of a shell.
+// recordOfService makes coverage points of what an SDK writes, and passes on the reports of a shell.
 func (n *node) recordOfService(r *sdkRecord) {
 	a := r.Assertion
 	if n.spec.Container.NeedsAssertions && (r.Version != nil || a != nil && !a.Hit) {

@@ -127,7 +127,7 @@ type Build struct {
 // ComesToRest states what the system has finished soon after its clients: the property comes-to-rest.
 func (b *Build) ComesToRest(r run.Rest) { b.rest = &r }
 
-// Probes adds coverage probes to the reports of hunts. Unlike those of env.Reached, they are no records
+// Probes adds coverage points to the reports of hunts. Unlike those of env.Reached, they are no records
 // of the trace: count is called when the run is over.
 func (b *Build) Probes(count func() []run.Mark) { b.probes = count }
 

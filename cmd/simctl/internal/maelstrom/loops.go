@@ -22,7 +22,7 @@ import (
 //	other floods, as from a timer of 1 ms         cut the run short, undecided
 //	a thread that polls                           is a hang if requests go unanswered
 
-// LoopMark begins the names of the coverage probes that describe a loop.
+// LoopMark begins the names of the coverage points that describe a loop.
 const LoopMark = "loop: "
 
 const (
