@@ -1,7 +1,7 @@
 version: 1
 scenario: raft
-params: {nodes: 3, clients: 3, keys: 4, ops: 200, partial: false, reads: log, prevote: false, checkquorum: false, handover: 0s, batch: 1, window: 0, snapshots: 0, chunk: 65536, trailing: -1, changes: none, every: 200ms, mix: all, pace: steady, scale: 1}
-seed: 4116
+params: {nodes: 2, clients: 2, keys: 2, ops: 100, partial: false, reads: log, prevote: false, checkquorum: false, handover: 0s, batch: 1, window: 0, snapshots: 0, chunk: 32767, trailing: -1, changes: none, every: 200ms, mix: all, pace: steady, scale: 1}
+seed: 7103
 faults: []
 workload: drawn
-expect: {verdict: violated, properties: {raft.commit-on-disk: violated, raft.match-is-true: violated, progress: stalled}, near: {broken: 86, of: 100, distinct: true}, seeds: {broken: 3, of: 9, distinct: true, failed: [1, 5, 9], params: {nodes: 5, clients: 3, keys: 4, ops: 200, partial: false, reads: log, prevote: false, checkquorum: false, handover: 0s, batch: 64, window: 0, snapshots: 0, chunk: 65536, trailing: -1, changes: none, every: 200ms, mix: all, pace: steady, scale: 1}}, tested: [checker, property, witness, races, restart, "operation append", "operation cas", "operation delete", "operation get", "operation put"], original: found.yaml, hash: 23ee768256cbe28b, build: merged.exe, plan: c20a8fa2aaaca636}
+expect: {verdict: violated, properties: {raft.commit-on-disk: violated, raft.match-is-true: violated, progress: stalled}, near: {broken: 44, of: 100, distinct: true}, seeds: {broken: 3, of: 9, distinct: true, failed: [1, 5, 9], params: {nodes: 5, clients: 3, keys: 4, ops: 200, partial: false, reads: log, prevote: false, checkquorum: false, handover: 0s, batch: 64, window: 0, snapshots: 0, chunk: 65536, trailing: -1, changes: none, every: 200ms, mix: all, pace: steady, scale: 1}}, tested: [checker, property, witness, races, "operation append", "operation cas", "operation delete", "operation get", "operation put"], original: found.yaml, hash: 75d02dbfea36de75, build: merged.exe, plan: 160340945703491e}

@@ -5,16 +5,16 @@ seed: 58
 calm: true
 faults:
   - clog: {target: n2, way: in}
-    at: 3.6s
+    at: 3.476464845s
     for: 1.5s
   - crash: {target: dirty, was: n3, model: keep-prefix}
     at: 4.2s
     for: 3s
   - clock_freeze: {target: n2}
-    at: 4.5s
+    at: 4.672949217s
     for: 3s
 workload:
   - {op: c1#1, append: {key: k2}, at: 3.9s}
   - {op: c1#2, get: {key: k3}, at: 4s}
   - {op: c2#1, append: {key: k2}, at: 4.1s}
-expect: {verdict: violated, properties: {raft.match-is-true: violated}, near: {broken: 0, of: 65, distinct: true}, seeds: {broken: 3, of: 47, distinct: true, failed: [1, 32, 47], params: {nodes: 3, clients: 3, keys: 4, ops: 200, partial: true, reads: index, prevote: true, checkquorum: true, handover: 0s, batch: 2, window: 0, snapshots: 20, chunk: 65536, trailing: 0, changes: none, every: 30ms, mix: appends, pace: bursts, scale: 1}}, tested: [checker, property, witness, races, "operation append", "operation get", "operation put"], original: found.yaml, hash: c55f524182686766, build: merged.exe, plan: dcf77b4322a1e651}
+expect: {verdict: violated, properties: {raft.match-is-true: violated}, near: {broken: 0, of: 65, distinct: true}, seeds: {broken: 3, of: 47, distinct: true, failed: [1, 32, 47], params: {nodes: 3, clients: 3, keys: 4, ops: 200, partial: true, reads: index, prevote: true, checkquorum: true, handover: 0s, batch: 2, window: 0, snapshots: 20, chunk: 65536, trailing: 0, changes: none, every: 30ms, mix: appends, pace: bursts, scale: 1}}, tested: [checker, property, witness, races, "operation append", "operation get", "operation put"], original: found.yaml, hash: 06ea9e54406e406f, build: merged.exe, plan: e58096d0c0f8612d}

@@ -1,15 +1,15 @@
 version: 1
 scenario: raft-single-change
-params: {nodes: 4, clients: 1, keys: 4, ops: 5, script: true, reads: log, prevote: true, checkquorum: true, handover: 0s, batch: 5, window: 0, snapshots: 0, chunk: 5, trailing: -1, every: 30ms, mix: all, pace: steady, scale: 1}
-seed: 1044
+params: {nodes: 4, clients: 1, keys: 4, ops: 200, script: true, reads: log, prevote: true, checkquorum: true, handover: 0s, batch: 64, window: 0, snapshots: 0, chunk: 65536, trailing: -1, every: 30ms, mix: all, pace: steady, scale: 1}
+seed: 37
 calm: true
 faults:
-  - isolate: {target: leader, was: n2}
-    at: 410ms
+  - isolate: {target: leader, was: n3} # after step 34
+    at: 180ms
     moment: {timeout: kv.reshapeDue}
-    for: 260ms
-  - partition: {groups: [[n1, n4], [n2, n3]]}
-    at: 930ms
-    for: 200ms
+    for: 280ms
+  - partition: {groups: [[n3, n4], [n1, n2]]} # after step 66
+    at: 460ms
+    for: 430ms
 workload: []
-expect: {verdict: violated, properties: {raft.leader-completeness: violated, raft.state-machine-safety: violated, panic: violated}, near: {broken: 0, of: 100, distinct: true}, seeds: {broken: 3, of: 26, distinct: true, failed: [1, 5, 26], params: {nodes: 4, clients: 3, keys: 4, ops: 200, script: true, reads: log, prevote: true, checkquorum: true, handover: 0s, batch: 64, window: 0, snapshots: 0, chunk: 65536, trailing: -1, every: 30ms, mix: all, pace: steady, scale: 1}}, tested: [checker, property, witness, "operation append", "operation cas", "operation delete", "operation get", "operation put"], original: found.yaml, hash: 8229946f2a7ff806, build: merged.exe, plan: 42426f5fc415aa8e}
+expect: {verdict: violated, properties: {raft.leader-completeness: violated, panic: violated}, near: {broken: 0, of: 100, distinct: true}, seeds: {broken: 3, of: 26, distinct: true, failed: [1, 5, 26], params: {nodes: 4, clients: 3, keys: 4, ops: 200, script: true, reads: log, prevote: true, checkquorum: true, handover: 0s, batch: 64, window: 0, snapshots: 0, chunk: 65536, trailing: -1, every: 30ms, mix: all, pace: steady, scale: 1}}, tested: [checker, property, witness, "operation append", "operation cas", "operation delete", "operation get", "operation put"], original: found.yaml, hash: d48389ed6e74b8e2, build: merged.exe, plan: f42bd9ded8beb203}

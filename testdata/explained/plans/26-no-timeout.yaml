@@ -1,7 +1,8 @@
 version: 1
 scenario: twopc
-params: {participants: 2, clients: 1, accounts: 6, ops: 80, audits: 2, width: 3, decisions: alone, peers: true, batch: 1, snapshots: 0}
-seed: 2561
+params: {participants: 1, clients: 1, accounts: 2, ops: 1, audits: 1, width: 2, decisions: alone, peers: true, batch: 1, snapshots: 0}
+seed: 24011
+max_chaos: 1.5s
 faults: []
-workload: []
-expect: {verdict: stalled, properties: {progress: stalled}, near: {broken: 5, of: 100, distinct: true}, seeds: {broken: 3, of: 4, distinct: true, failed: [1, 2, 4], params: {participants: 3, clients: 4, accounts: 6, ops: 80, audits: 2, width: 3, decisions: alone, peers: true, batch: 1, snapshots: 0}}, tested: [checker, property, witness, "operation audit", "operation transfer"], original: found.yaml, hash: e86ccff120869223, build: merged.exe, plan: 2282becb14eeb733}
+workload: {c1: 0}
+expect: {verdict: stalled, properties: {progress: stalled}, near: {broken: 0, of: 100, distinct: true}, seeds: {broken: 3, of: 3, distinct: true, failed: [3, 1, 2], params: {participants: 4, clients: 8, accounts: 2, ops: 80, audits: 2, width: 2, decisions: alone, peers: true, batch: 4, snapshots: 0}}, tested: [checker, property, witness, "operation audit"], original: found.yaml, hash: b0dadb631723492f, build: merged.exe, plan: d51c0a8bfc72289a}

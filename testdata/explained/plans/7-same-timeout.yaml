@@ -1,8 +1,8 @@
 version: 1
 scenario: raft
-params: {nodes: 3, clients: 1, keys: 2, ops: 200, partial: true, reads: index, prevote: false, checkquorum: true, handover: 0s, batch: 2, window: 10, snapshots: 0, chunk: 65536, trailing: 0, changes: none, every: 30ms, mix: appends, pace: steady, scale: 1}
+params: {nodes: 3, clients: 1, keys: 4, ops: 200, partial: false, reads: log, prevote: false, checkquorum: false, handover: 0s, batch: 64, window: 0, snapshots: 0, chunk: 65536, trailing: -1, changes: none, every: 200ms, mix: all, pace: steady, scale: 1}
 seed: 1
 calm: true
 faults: []
 workload: []
-expect: {verdict: stalled, properties: {progress: stalled}, near: {broken: 10, of: 10, distinct: true}, seeds: {broken: 1, of: 1, distinct: true, failed: [4, 1], params: {nodes: 7, clients: 8, keys: 2, ops: 200, partial: true, reads: index, prevote: false, checkquorum: true, handover: 0s, batch: 2, window: 10, snapshots: 0, chunk: 65536, trailing: 0, changes: none, every: 30ms, mix: appends, pace: steady, scale: 1}}, tested: [checker, "operation append"], original: found.yaml, hash: eae1917897798272, build: merged.exe, plan: 8c171a36306f2c6c}
+expect: {verdict: stalled, properties: {progress: stalled}, near: {broken: 10, of: 10, distinct: true}, seeds: {broken: 2, of: 2, distinct: true, failed: [1, 2], params: {nodes: 5, clients: 3, keys: 4, ops: 200, partial: false, reads: log, prevote: false, checkquorum: false, handover: 0s, batch: 64, window: 0, snapshots: 0, chunk: 65536, trailing: -1, changes: none, every: 200ms, mix: all, pace: steady, scale: 1}}, tested: [checker], original: found.yaml, hash: 04964717021475d7, build: merged.exe, plan: e39c95207956a48e}
