@@ -2,9 +2,10 @@ package faults
 
 import "distsim/sim"
 
-// ClockDrift makes the clocks of nodes run PPM parts per million fast, or slow if
-// negative; −1,000,000 stops them. Timers keep their deadlines on the local clock. Clocks
-// survive crashes, and so does the drift; messages in flight are not affected.
+// ClockDrift makes the clocks of nodes run PPM parts per million fast, or slow if negative; −1,000,000
+// stops them. Timers keep their deadlines on the local clock.
+//
+// Clocks survive crashes, and so does the drift; messages in flight are not affected.
 //
 // Of overlapping drifts of a node the strongest applies. A clock_slew adds to it, a
 // clock_freeze overrides it. Healing restores the rate, and keeps the offset that has

@@ -1,11 +1,12 @@
 package faults
 
-// ClockFreeze stops the clocks of nodes, wall and monotonic, as on a virtual machine
-// whose host does not let it see time pass. The node handles messages, but no timer
-// fires, except one that is set with zero delay, and a sleeping Proc does not wake up. Steps
-// and offsets of the wall clock take effect at once; a clock_drift applies again after
-// the freeze, and a clock_slew waits for its end. Clocks survive crashes, and so does the
-// freeze; messages in flight are not affected.
+// ClockFreeze stops the clocks of nodes, wall and monotonic, as on a virtual machine whose host does
+// not let it see time pass. The node handles messages, but no timer fires, except one that is set with
+// zero delay, and a sleeping Proc does not wake up.
+//
+// Jumps and offsets of the wall clock take effect at once; a clock_drift applies again after the
+// freeze, and a clock_slew waits for its end. Clocks survive crashes, and so does the freeze; messages
+// in flight are not affected.
 //
 // Healing restarts the clocks where they stopped, when no other freeze holds them. They
 // stay behind, and timers are late by the duration of the freeze.

@@ -6,10 +6,11 @@ import (
 	"distsim/sim"
 )
 
-// ClockOffset makes the wall clocks of nodes wrong by By, ahead or behind, while it
-// lasts, as with a faulty time server. The clocks jump when it begins and when it ends.
-// Monotonic clocks, timers and messages in flight are not affected. Clocks survive
-// crashes, and so does the offset. Overlapping offsets of a node add up. Healing
+// ClockOffset makes the wall clocks of nodes wrong by By, ahead or behind, while it lasts, as with a
+// faulty time server. The clocks jump when it begins and when it ends. Monotonic clocks, timers and
+// messages in flight are not affected.
+//
+// Clocks survive crashes, and so does the offset. Overlapping offsets of a node add up. Healing
 // removes the offset, whereas a clock_step is permanent.
 type ClockOffset struct {
 	Target Target

@@ -7,11 +7,12 @@ import (
 	"distsim/sim"
 )
 
-// ClockSlew corrects the clocks of nodes gradually, as adjtime and time servers do
-// instead of a step: wall and monotonic clocks run PPM parts per million fast until they
-// have gained By, or slow until they have lost it. Then the slew ends by itself. Healing
-// before that, by `for` or at the end of the fault phase, restores the rate. What the
-// clocks have gained remains in both cases.
+// ClockSlew corrects the clocks of nodes gradually, as adjtime and time servers do instead of a jump:
+// wall and monotonic clocks run PPM parts per million fast until they have gained By, or slow until
+// they have lost it. Then the slew ends by itself.
+//
+// Healing before that, by `for` or at the end of the fault phase, restores the rate. What the clocks
+// have gained remains in both cases.
 //
 // A slew takes By·10⁶/PPM of true time. It waits while the clocks are frozen. Slews of a
 // node add up, also with its drift. A clock whose rate would be negative stands still,

@@ -4,7 +4,7 @@ import "time"
 
 // ClockStep moves the wall clocks of nodes by By at once, forward or back, as an
 // operator or a faulty time server does. Monotonic clocks, timers and messages in flight
-// are not affected. A step is permanent: only another step undoes it.
+// are not affected. The jump is permanent: only another one undoes it.
 type ClockStep struct {
 	Target Target
 	By     time.Duration

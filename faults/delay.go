@@ -6,10 +6,11 @@ import (
 	"distsim/sim"
 )
 
-// Delay adds a random time from Extra to the latency of every message, on all links or
-// those of its Scope, so that messages can overtake each other. It applies when a message
-// is sent: those in flight keep their latency. After healing, new messages have the
-// normal latency again; delayed ones still arrive late.
+// Delay adds a random time from Extra to the latency of every message, on all links or those of its
+// Scope, so that messages can overtake each other.
+//
+// It applies when a message is sent: those in flight keep their latency. After healing, new messages
+// have the normal latency again; delayed ones still arrive late.
 type Delay struct {
 	Extra sim.Dist
 	Scope

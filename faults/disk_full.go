@@ -2,12 +2,13 @@ package faults
 
 import "distsim/sim"
 
-// DiskFull makes operations fail that need disk space: creating a file and extending one.
-// Writes within a file, syncs, renames and removals still work. For a guest, space is
-// blocks of 4,096 bytes: a write stops short at the first block that is neither written nor
-// preallocated, even in a hole, and `ftruncate` needs none. The process may terminate
-// itself, so the node counts as down. Healing frees space, and restarts a process that
-// has terminated itself.
+// DiskFull makes operations fail that need disk space: creating a file and extending one. Writes
+// within a file, syncs, renames and removals still work.
+//
+// For a guest, space is blocks of 4,096 bytes: a write stops short at the first block that is neither
+// written nor preallocated, even in a hole, and `ftruncate` needs none. The process may terminate
+// itself, so the node counts as down. Healing frees space, and restarts a process that has terminated
+// itself.
 type DiskFull struct{ Storage }
 
 func (DiskFull) Kind() Kind       { return "disk_full" }

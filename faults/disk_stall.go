@@ -2,10 +2,12 @@ package faults
 
 import "distsim/sim"
 
-// DiskStall completes no sync while it lasts, not even those in progress; messages that
-// wait for them are held. Reads and writes still work. Healing completes all syncs at
-// once, in order; a crash discards them. If it affects a single file, syncs of other
-// files behind a stalled one wait too, because the disk handles one at a time.
+// DiskStall completes no sync while it lasts, not even those in progress; messages that wait for them
+// are held. Reads and writes still work. Healing completes all syncs at once, in order; a crash
+// discards them.
+//
+// If it affects a single file, syncs of other files behind a stalled one wait too, because the disk
+// handles one at a time.
 type DiskStall struct{ Storage }
 
 func (DiskStall) Kind() Kind       { return "disk_stall" }

@@ -7,11 +7,11 @@ import (
 	"distsim/sim"
 )
 
-// MajoritiesRing arranges the servers in a ring. Each reaches just enough neighbours on
-// both sides to see a majority, and no two see the same majority (Jepsen's
-// majorities-ring). Order is the ring; by default the servers are in the order of their
-// names. Clients reach all servers. The fault needs at least four servers, because each
-// of three sees all others.
+// MajoritiesRing arranges the servers in a ring. Each reaches just enough neighbours on both sides to
+// see a majority, and no two see the same majority (Jepsen's majorities-ring). Order is the ring; by
+// default the servers are in the order of their names. Clients reach all servers.
+//
+// The fault needs at least four servers, because each of three sees all others.
 //
 // Messages in flight over a cut link are lost if they would arrive during the fault.
 // Healing lets new ones through.

@@ -2,11 +2,12 @@ package faults
 
 import "distsim/sim"
 
-// Misdirect makes syncs write to the wrong place with a probability of PPM parts per
-// million: one of the writes that the sync covers overwrites another part of its file,
-// and its own place keeps the old bytes. Reads come from memory and are correct until a
-// crash. Each sync is decided when it is issued. After healing, later syncs write to the
-// right place; nothing is moved back. The probabilities of overlapping faults add up.
+// Misdirect makes syncs write to the wrong place with a probability of PPM parts per million: one of
+// the writes that the sync covers overwrites another part of its file, and its own place keeps the old
+// bytes. Reads come from memory and are correct until a crash.
+//
+// Each sync is decided when it is issued. After healing, later syncs write to the right place; nothing
+// is moved back. The probabilities of overlapping faults add up.
 type Misdirect struct {
 	PPM int64
 	Storage

@@ -2,11 +2,12 @@ package faults
 
 import "distsim/sim"
 
-// PhantomWrite makes syncs lie with a probability of PPM parts per million: they take
-// their time and report success, but the data never reaches the disk. Only a crash that
-// loses the page cache reveals it. After healing, later syncs are honest; data that they
-// do not cover again stays lost. No protocol survives this on a majority. The
-// probabilities of overlapping faults add up.
+// PhantomWrite makes syncs lie with a probability of PPM parts per million: they take their time and
+// report success, but the data never reaches the disk. Only a crash that loses the page cache reveals
+// it.
+//
+// After healing, later syncs are honest; data that they do not cover again stays lost. No protocol
+// survives this on a majority. The probabilities of overlapping faults add up.
 type PhantomWrite struct {
 	PPM int64
 	Storage

@@ -6,11 +6,12 @@ import (
 	"distsim/sim"
 )
 
-// Reorder delays messages by up to Window with a probability of PPM parts per million, on
-// all links or those of its Scope, so that later ones overtake them. Each message is
-// decided when it is sent: those in flight keep their latency, and delayed ones stay
-// delayed after healing. The copy of a duplicated message is not delayed. FIFO links keep
-// order and latency. Overlapping faults decide independently, and their delays add up.
+// Reorder delays messages by up to Window with a probability of PPM parts per million, on all links or
+// those of its Scope, so that later ones overtake them.
+//
+// Each message is decided when it is sent: those in flight keep their latency, and delayed ones stay
+// delayed after healing. The copy of a duplicated message is not delayed. FIFO links keep order and
+// latency. Overlapping faults decide independently, and their delays add up.
 type Reorder struct {
 	PPM    int64
 	Window time.Duration

@@ -2,12 +2,13 @@ package faults
 
 import "distsim/sim"
 
-// Slow makes every step of a node take a random time from By, as on a busy processor;
-// that includes boots and the steps of Procs. The code of a step that begins at t runs at
-// t: it reads clocks, writes, issues syncs and sets timers then. If the step takes s, its
-// messages leave at t+s, or later if they wait for a sync. Messages and timers that are
-// due before t+s wait in the inbox, in order. A crash before t+s drops both the outgoing
-// messages and the inbox. A pause does not extend the step: it ends at t+s or on resume.
+// Slow makes every step of a node take a random time from By, as on a busy processor; that includes
+// boots and the steps of Procs.
+//
+// The code of a step that begins at t runs at t: it reads clocks, writes, issues syncs and sets timers
+// then. If the step takes s, its messages leave at t+s, or later if they wait for a sync. Messages and
+// timers that are due before t+s wait in the inbox, in order. A crash before t+s drops both the
+// outgoing messages and the inbox. A pause does not extend the step: it ends at t+s or on resume.
 //
 // The duration is decided when a step begins, so the step during which the fault is injected
 // takes no time. Messages in flight are not affected. The durations of overlapping faults

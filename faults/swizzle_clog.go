@@ -6,11 +6,12 @@ import (
 	"distsim/sim"
 )
 
-// SwizzleClog clogs the servers of its target one after another, one each Step, in a
-// random order. When all are clogged it unclogs them in another random order, also one each
-// Step (FoundationDB's swizzle). This happens once. Healing unclogs the remaining ones at
-// once. Messages wait and arrive as with clog. With fewer than two servers it is an
-// ordinary clog.
+// SwizzleClog clogs the servers of its target one after another, one each Step, in a random order.
+// When all are clogged it unclogs them in another random order, also one each Step (FoundationDB's
+// swizzle).
+//
+// This happens once. Healing unclogs the remaining ones at once. Messages wait and arrive as with
+// clog. With fewer than two servers it is an ordinary clog.
 type SwizzleClog struct {
 	Target Target
 	Step   time.Duration

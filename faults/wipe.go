@@ -2,11 +2,12 @@ package faults
 
 import "distsim/sim"
 
-// Wipe replaces nodes with new ones of the same name: the process stops as in a crash,
-// and the disk is erased, with everything that was durable. Memory, timers and held sends
-// are lost. Messages that the node sent still arrive; those to it are lost while it is
-// down. Clocks and counters continue, because they belong to the name. Healing boots the
-// node with an empty disk.
+// Wipe replaces nodes with new ones of the same name: the process stops as in a crash, and the disk is
+// erased, with everything that was durable.
+//
+// Memory, timers and held sends are lost. Messages that the node sent still arrive; those to it are
+// lost while it is down. Clocks and counters continue, because they belong to the name. Healing boots
+// the node with an empty disk.
 //
 // A node that is already down loses its disk too, but is started by the fault that
 // stopped it; one that has terminated itself is started by this one.

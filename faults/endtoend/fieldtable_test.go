@@ -1,12 +1,8 @@
 package faults_test
 
 import (
-	"cmp"
 	"errors"
-	"fmt"
-	"math"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -18,51 +14,44 @@ import (
 )
 
 // A field of a fault, as its Fields method tells.
-type field struct{ name, value, otherwise string }
+type field struct {
+	name  string
+	words []string // those that it may be, if it is a word
+}
 
-// fieldTable describes the fields of a fault that is right as it is.
-func fieldTable(f faults.Fault) string {
+// fieldList names the fields of a fault that is right as it is, with their defaults and their possible words.
+func fieldList(f faults.Fault) string {
 	var l lister
 	faults.Visit(f, &l)
-	var s strings.Builder
-	s.WriteString("| field | value | default | range |\n|---|---|---|---|\n")
+	var keys []string
 	for _, x := range l.fields {
-		none := refused(f, x.name, 0)
-		if none != nil && none.Got == "" && none.Why == "" {
-			x.otherwise = requires(x.name, none.Want)
-		} else {
-			x.otherwise = cmp.Or(faults.Otherwise(f, x.name), x.otherwise)
+		var notes []string
+		if x.words != nil && x.name != "way" {
+			notes = append(notes, "`"+strings.Join(x.words, "`, `")+"`")
 		}
-		fmt.Fprintf(&s, "| `%s` | %s | %s | %s |\n", x.name, x.value, x.otherwise, rangeOf(f, x.name))
-	}
-	return s.String()
-}
-
-// requires says that a field has no default, and what it is for; the page's head explains
-// targets.
-func requires(field, what string) string {
-	if field == "target" {
-		return "required"
-	}
-	return "required: " + what
-}
-
-// rangeOf is what Check wants of a field when it is far too much or far too little.
-func rangeOf(f faults.Fault, name string) string {
-	var all []string
-	for _, extreme := range []int64{math.MaxInt64, math.MinInt64 + 1} {
-		if e := refused(f, name, extreme); e != nil && e.Got != "" && !slices.Contains(all, e.Want) {
-			all = append(all, e.Want)
+		otherwise := faults.Otherwise(f, x.name)
+		if e := refused(f, x.name); e != nil && e.Got == "" && e.Why == "" {
+			notes = append(notes, "required"+alternative.FindString(e.Want))
+		} else if otherwise != "" && !restrictsNothing.MatchString(otherwise) {
+			notes = append(notes, "default: "+otherwise)
 		}
+		keys = append(keys, "`"+x.name+"`"+inParentheses(notes))
 	}
-	return strings.Join(all, "; ")
+	return strings.Join(keys, ", ")
 }
 
-// refused is what Check says of a fault with one field at a value, if it is about
-// that field.
-func refused(f faults.Fault, name string, v int64) *planerr.FieldError {
+var (
+	alternative      = regexp.MustCompile(`(; or|, unless) .*`)               // to a required field
+	restrictsNothing = regexp.MustCompile(`^(any|at any|all|both|none|no)\b`) // a default that goes without saying
+)
+
+// sharedFields are those that the page explains once, for all kinds.
+var sharedFields = []string{"target", "way", "peers", "from", "to", "file", "ppm", "type"}
+
+// refused is what Check says of a fault without one field, if it is about that field.
+func refused(f faults.Fault, name string) *planerr.FieldError {
 	var e *planerr.FieldError
-	if errors.As(faults.Check(faults.Visit(f, &setter{name: name, v: v})), &e) && e.Field == name {
+	if errors.As(faults.Check(faults.Visit(f, &clearer{name})), &e) && e.Field == name {
 		return e
 	}
 	return nil
@@ -71,50 +60,37 @@ func refused(f faults.Fault, name string, v int64) *planerr.FieldError {
 // lister collects the fields.
 type lister struct{ fields []field }
 
-func (l *lister) add(name, value, otherwise string) {
-	l.fields = append(l.fields, field{name, value, otherwise})
-}
+func (l *lister) add(name string, words ...string) { l.fields = append(l.fields, field{name, words}) }
 
-func (l *lister) Target(*faults.Target)                  { l.add("target", "nodes or a symbol", "none") }
-func (l *lister) Nodes(name string, _ *[]sim.NodeID)     { l.add(name, "nodes", "none") }
-func (l *lister) Groups(name string, _ *[][]sim.NodeID)  { l.add(name, "lists of nodes", "none") }
-func (l *lister) Int(name string, _ *int64)              { l.add(name, "integer", "0") }
-func (l *lister) Duration(name string, _ *time.Duration) { l.add(name, "duration", "0s") }
-func (l *lister) Dist(name string, _ *sim.Dist)          { l.add(name, "distribution", "0s") }
-func (l *lister) Word(name string, _ *string, of ...string) {
-	l.add(name, strings.Join(of, ", "), "none")
-}
-func (l *lister) Flag(name string, _ *bool)      { l.add(name, "true or false", "false") }
-func (l *lister) Names(name string, _ *[]string) { l.add(name, "list of names", "none") }
-func (l *lister) Name(name string, _ *string)    { l.add(name, "name", "none") }
+func (l *lister) Target(*faults.Target)                     { l.add("target") }
+func (l *lister) Nodes(name string, _ *[]sim.NodeID)        { l.add(name) }
+func (l *lister) Groups(name string, _ *[][]sim.NodeID)     { l.add(name) }
+func (l *lister) Int(name string, _ *int64)                 { l.add(name) }
+func (l *lister) Duration(name string, _ *time.Duration)    { l.add(name) }
+func (l *lister) Dist(name string, _ *sim.Dist)             { l.add(name) }
+func (l *lister) Word(name string, _ *string, of ...string) { l.add(name, of...) }
+func (l *lister) Flag(name string, _ *bool)                 { l.add(name) }
+func (l *lister) Names(name string, _ *[]string)            { l.add(name) }
+func (l *lister) Name(name string, _ *string)               { l.add(name) }
 
-// setter sets one field: to nothing for 0, else, if it is a quantity, to v.
-type setter struct {
-	name string
-	v    int64
-}
+// clearer sets one field to its zero value.
+type clearer struct{ name string }
 
-func setTo[T any](s *setter, name string, v *T, extreme T) {
-	switch {
-	case name != s.name:
-	case s.v == 0:
+func clearIf[T any](c *clearer, name string, v *T) {
+	if name == c.name {
 		*v = *new(T)
-	default:
-		*v = extreme
 	}
 }
 
-func (s *setter) Target(t *faults.Target)                { setTo(s, "target", t, *t) }
-func (s *setter) Nodes(name string, v *[]sim.NodeID)     { setTo(s, name, v, *v) }
-func (s *setter) Groups(name string, v *[][]sim.NodeID)  { setTo(s, name, v, *v) }
-func (s *setter) Int(name string, v *int64)              { setTo(s, name, v, s.v) }
-func (s *setter) Duration(name string, v *time.Duration) { setTo(s, name, v, time.Duration(s.v)) }
-func (s *setter) Dist(name string, v *sim.Dist) {
-	setTo(s, name, v, sim.Fixed(2*faults.MaxDuration))
-}
-func (s *setter) Word(name string, v *string, _ ...string) { setTo(s, name, v, *v) }
-func (s *setter) Flag(name string, v *bool)                { setTo(s, name, v, *v) }
-func (s *setter) Name(name string, v *string)              { setTo(s, name, v, *v) }
+func (c *clearer) Target(t *faults.Target)                  { clearIf(c, "target", t) }
+func (c *clearer) Nodes(name string, v *[]sim.NodeID)       { clearIf(c, name, v) }
+func (c *clearer) Groups(name string, v *[][]sim.NodeID)    { clearIf(c, name, v) }
+func (c *clearer) Int(name string, v *int64)                { clearIf(c, name, v) }
+func (c *clearer) Duration(name string, v *time.Duration)   { clearIf(c, name, v) }
+func (c *clearer) Dist(name string, v *sim.Dist)            { clearIf(c, name, v) }
+func (c *clearer) Word(name string, v *string, _ ...string) { clearIf(c, name, v) }
+func (c *clearer) Flag(name string, v *bool)                { clearIf(c, name, v) }
+func (c *clearer) Name(name string, v *string)              { clearIf(c, name, v) }
 
 // parsed is the fault that an example spells.
 func parsed(t *testing.T, example string) faults.Fault {

@@ -68,19 +68,3 @@ func inParentheses(notes []string) string {
 	}
 	return " (" + strings.Join(notes, "; ") + ")"
 }
-
-// handlerTable lists the rows that a seed of handlers can take.
-func handlerTable() string {
-	lines := []string{"| share, if servers talk to each other | if they do not | planner | first tries schedules with | also |", "|---|---|---|---|---|"}
-	for _, s := range schedule.HandlerTable {
-		var also string
-		switch {
-		case s.FastNetwork:
-			also = "a fast network"
-		case s.SpacesCrashes:
-			also = "spaced crashes"
-		}
-		lines = append(lines, fmt.Sprintf("| %d | %d | %s | %s | %s |", s.Peers, s.Clients, s.Planner, s.Schedules, also))
-	}
-	return strings.Join(lines, "\n")
-}

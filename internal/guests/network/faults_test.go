@@ -63,7 +63,7 @@ func (p *pool) wantGot(t *testing.T, when sim.Time, k *socket, want string) {
 	}
 }
 
-// wantStory compares the transcript with the one that docs/reference/faults.md links to.
+// wantStory compares the transcript with the one from which docs/reference/faults.md takes its example.
 func (p *pool) wantStory(t *testing.T, name string) {
 	t.Helper()
 	p.Close()
