@@ -25,9 +25,7 @@ var (
 // Every relative link in the manual leads to a file, and every anchor to a heading.
 func TestLinksOfTheManual(t *testing.T) {
 	repo := os.DirFS("../..")
-	pages := slices.DeleteFunc(filesOf(t, repo, ".md"), func(page string) bool {
-		return page == "cmd/simctl/cli/testdata/reference.md" // a part of docs/reference/simctl.md, whose links are checked there
-	})
+	pages := filesOf(t, repo, ".md")
 	for _, problem := range brokenLinks(repo, append(pages, ".ci/README.md")...) {
 		t.Error(problem)
 	}

@@ -18,7 +18,7 @@ func (a *app) showDetails(s *scenarios.Scenario) {
 		for _, b := range bugs {
 			t.row(b.Name, b.Shows)
 		}
-		a.out.printf("\n%s", t)
+		a.out.printf("\nA Go test can plant one of these bugs, to check that it is found:\n%s", t)
 	}
 	others := "Every property must hold."
 	if promises := declared(s); len(promises) > 0 {

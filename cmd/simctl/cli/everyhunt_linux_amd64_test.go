@@ -32,7 +32,7 @@ var huntKinds = []huntKind{
 	{name: "Maelstrom", simctl: "maelstrom test -w unique-ids --bin colors.sh --node-count 1 --time-limit 1 --no-explain"},
 }
 
-// huntSettings are the rows.
+// huntSettings are tried with every kind of test.
 var huntSettings = []struct {
 	name        string
 	try         func(*huntCell)
@@ -320,52 +320,4 @@ func (o huntOutput) finds(colors ...string) huntOutput {
 		o.t.Fatalf("it finds %v, want %v", o.colors(), colors)
 	}
 	return o.exits(1)
-}
-
-// huntsTable is for the manual. Settings with equal cells share a row.
-func huntsTable() string {
-	text := "|"
-	for _, k := range huntKinds {
-		if k.goTest != "" {
-			k.name = "`" + k.name + "`"
-		}
-		text += " | " + k.name
-	}
-	text += " |\n|---" + strings.Repeat("|---", len(huntKinds)) + "|\n"
-	var rows []string
-	names := map[string][]string{}
-	for _, s := range huntSettings {
-		row := ""
-		for _, k := range huntKinds {
-			switch {
-			case s.not[k.name] != "":
-				row += " | no: " + s.not[k.name]
-			case s.needsSimctl && k.goTest != "":
-				row += " | `--test`"
-			default:
-				row += " | yes"
-			}
-		}
-		if names[row] == nil {
-			rows = append(rows, row)
-		}
-		names[row] = append(names[row], s.name)
-	}
-	for _, row := range rows {
-		text += "| " + strings.Join(names[row], ", ") + row + " |\n"
-	}
-	return text
-}
-
-func TestReferencePagesHaveTheTableOfHunts(t *testing.T) {
-	const begin, end = "<!-- begin generated: hunts -->\n\n", "\n<!-- end generated: hunts -->\n"
-	docs := fixtureIn(t, "../../../docs")
-	before, rest, _ := strings.Cut(docs.read("runs.md"), begin)
-	old, after, found := strings.Cut(rest, end)
-	switch {
-	case *update && found:
-		docs.write("runs.md", before+begin+huntsTable()+end+after)
-	case old != huntsTable():
-		t.Error("the table of hunts in docs/reference/runs.md is missing or out of date: run go test ./cmd/simctl/cli -run ReferencePages -update")
-	}
 }

@@ -43,7 +43,7 @@ var allSettings = []setting{
 	row("known causes", "known.txt beside its plans, unless ~SIM_KNOWN=0~", [4]string{"known.txt beside its plans, or ~--known FILE~", "~--known FILE~", 3: "~--known FILE~"}),
 	row("saved plans run first", "those in testdata/sim/TEST", [4]string{"those in testdata/sim/NAME, or ~--plans DIR~", "~--plans DIR~; with ~--test~, those of the test", 3: "~--plans DIR~"}),
 	row("a share of the seeds", "~SIM_SHARD=2/4~", [4]string{"~--shard 2/4~", "~--shard 2/4~", 3: "~--shard 2/4~"}),
-	row("the steps of a checker", "~Config.Budget~", [4]string{"~--budget N~", "~--budget N~", 3: "~--budget N~"}),
+	row("the search limit of a checker", "~Config.Budget~", [4]string{"~--budget N~", "~--budget N~", 3: "~--budget N~"}),
 	row("one run without faults", "~SIM_NO_FAULTS=1~", [4]string{"~--no-faults~"}),
 	row("no crashes", `~Config.Without("crash")~`, [4]string{"~x-sim.faults: [-crash, -terminate, -kill_child]~", 3: "no kill in ~--nemesis~"}),
 	row("crashes of clients", "~Config.WithClientCrashes~", [4]string{"~x-sim.crash_clients~"}),
@@ -52,7 +52,7 @@ var allSettings = []setting{
 	row("the setup", "~Config.Setup~", [4]string{"a job that others wait for"}),
 	row("the probe", "~Config.Probe~", [4]string{"~x-sim.role: probe~"}),
 	row("the audit", "~Config.Audit~", [4]string{"~x-sim.role: audit~"}),
-	row("the time to settle", "~Config.Settle~", [4]string{}),
+	row("the wait for late effects", "~Config.Settle~", [4]string{}),
 	row("accept a [doubt](#doubts)", "~Config.Accept~", [4]string{"~x-sim.accept~, ~--accept NAME~", "~--accept NAME~", "~--accept NAME~", "~--accept NAME~"}),
 	row("the recovery phase", "~Config.Quiet~", [4]string{"~x-sim.recovery~"}),
 	row("the checker", "~Config.Judge~", [4]string{"~x-sim.check~", 3: "~--workload NAME~"}),
@@ -65,17 +65,6 @@ func settingsTable() string {
 		text += "| " + s.what + " | " + strings.Join(s.cells[:], " | ") + " |\n"
 	}
 	return strings.ReplaceAll(text, "~", "`")
-}
-
-// pageWithSettings is docs/reference/runs.md with the current table.
-func pageWithSettings(t *testing.T) string {
-	const begin, end = "<!-- begin generated: settings -->\n", "<!-- end generated: settings -->\n"
-	before, rest, _ := strings.Cut(sourcesOf(t, "../../../docs/reference/runs.md"), begin)
-	_, after, found := strings.Cut(rest, end)
-	if !found {
-		t.Fatal("docs/reference/runs.md has no place for the table of settings")
-	}
-	return before + begin + "\n" + settingsTable() + "\n" + end + after
 }
 
 func sourcesOf(t *testing.T, pattern string) (text string) {

@@ -8,6 +8,10 @@
 //
 // A witness proves that the checker can fail. A missing one proves nothing, since the falsifications are few.
 //
+// A hunt examines its first 32 runs, one in 61 of the others, and all seeds of the sample that confirms a doubt. It reports
+// untested races only after 10 examined runs, and untested restarts after 3 that had one. If no answer depends on earlier
+// operations, it reports them only if no answers overlap, or none follows a restart.
+//
 // Contents: search.go which falsifications are tried · falsify.go the falsified histories · alter.go wrong answers ·
 // keys.go which requests share data · violation.go real failures · record.go what the runs of a test have shown ·
 // tested.go what a fix must keep · text.go the lines of a summary.
