@@ -61,7 +61,7 @@ func TestEventsOfTheDocs(t *testing.T) {
 
 func page(t *testing.T, name string) string {
 	t.Helper()
-	text, err := os.ReadFile(filepath.Join("..", "docs", name+".md"))
+	text, err := os.ReadFile(filepath.Join("..", "docs", "reference", name+".md"))
 	if err != nil {
 		t.Fatal(err)
 	}

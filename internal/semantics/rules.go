@@ -1,13 +1,13 @@
 package semantics
 
 // This file is the table of all rules. The value of a rule is the first version that has it. Its comment says what it
-// is about, and how that behaves before and since that version; docs/reference/plans.md is generated from those comments.
+// is about, and how that behaves before and since that version.
 
 // The runner, since version 2.
 const (
 	// LateEffects: the audit
 	//  - before: ends with its first success
-	//  - since: [waits for late effects](runs.md#wait-for-late-effects)
+	//  - since: waits for late effects
 	LateEffects Rule = 2
 
 	// NativeAuditPauses: the pauses between the attempts of a native audit
@@ -17,7 +17,7 @@ const (
 
 	// LateWork: work that ends after the recovery phase
 	//  - before: fails
-	//  - since: [passes](runs.md#late-or-lost), unless there is a deadline
+	//  - since: passes, unless there is a deadline
 	LateWork Rule = 2
 
 	// BoundedOvertime: the extra time for unfinished work of guests
@@ -27,7 +27,7 @@ const (
 
 	// CrashLoops: a server that keeps exiting under a supervisor
 	//  - before: is not checked
-	//  - since: violates [`starts`](guest-runs.md#a-server-that-cannot-start)
+	//  - since: violates `starts`
 	CrashLoops Rule = 2
 
 	// AwaitPorts: the clients of guests, in the run of a seed
@@ -90,12 +90,12 @@ const (
 
 	// IPv6: IPv6
 	//  - before: is missing
-	//  - since: [works](guest-reference.md#network)
+	//  - since: works
 	IPv6 Rule = 2
 
 	// SocketOptions: the options and control messages of datagrams, and `SO_RCVBUFFORCE`
 	//  - before: are missing
-	//  - since: [work](guest-reference.md#network)
+	//  - since: work
 	SocketOptions Rule = 2
 )
 
@@ -103,7 +103,7 @@ const (
 const (
 	// RetryLoops: a Go guest's busy loop while connections keep being refused
 	//  - before: pauses after 1 s, like any other
-	//  - since: [pauses after 100 ms](guest-reference.md#time-and-goroutines)
+	//  - since: pauses after 100 ms
 	RetryLoops Rule = 2
 
 	// MadviseRemove: `MADV_REMOVE` in a Go guest
@@ -136,7 +136,7 @@ const (
 
 	// CheapIDCalls: many calls of `gettid` or `getpid` in a row
 	//  - before: may each let another thread run
-	//  - since: [mostly do not](guest-reference.md#threads-and-time)
+	//  - since: mostly do not
 	CheapIDCalls Rule = 2
 
 	// OutputCost: a native program's write of many lines
@@ -161,7 +161,7 @@ const (
 
 	// NativeAssertions: Antithesis assertions of native programs
 	//  - before: are off, unless the test sets their variable
-	//  - since: [count](guest-reference.md#antithesis-assertions)
+	//  - since: count
 	NativeAssertions Rule = 2
 
 	// HistoryFile: `$SIM_HISTORY` and `$SIM_NODE` of a native program
@@ -174,7 +174,7 @@ const (
 const (
 	// AuditGoesOn: the audit after a violation
 	//  - before: ends
-	//  - since: [goes on](runs.md#the-audit)
+	//  - since: goes on
 	AuditGoesOn Rule = 3
 
 	// RecordedFile: `$SIM_RECORDED` of the audit
@@ -184,12 +184,12 @@ const (
 
 	// AuditWork: work that the audit submits
 	//  - before: is never missing
-	//  - since: [counts](checkers.md)
+	//  - since: counts
 	AuditWork Rule = 3
 
 	// ListensAgain: a server that never listens again after a fault
 	//  - before: passes
-	//  - since: violates [`starts`](guest-runs.md#a-server-that-cannot-start)
+	//  - since: violates `starts`
 	ListensAgain Rule = 3
 
 	// CleanExitLoops: a server that has listened or is awaited as healthy, and keeps exiting with status 0
@@ -214,7 +214,7 @@ const (
 
 	// FileSystems: the file system of a standard test
 	//  - before: has no name, and its rules are a mixture
-	//  - since: is [ext4 and xfs in turn](guest-reference.md#file-systems)
+	//  - since: is ext4 and xfs in turn
 	FileSystems Rule = 3
 )
 
@@ -222,7 +222,7 @@ const (
 const (
 	// FaultsAfterClients: the fault phase
 	//  - before: covers the clients
-	//  - since: also covers [the servers' later work](guest-runs.md#work-after-the-clients)
+	//  - since: also covers the servers' later work
 	FaultsAfterClients Rule = 3
 
 	// SpareFirstOperation: the first of only a few operations
@@ -235,7 +235,7 @@ const (
 	//  - since: can be shared
 	SharedBoots Rule = 3
 
-	// RecoveryChecks: the [checks of recovery](guest-runs.md#recovery)
+	// RecoveryChecks: the checks of recovery
 	//  - before: do not run
 	//  - since: run in some seeds
 	RecoveryChecks Rule = 3
@@ -263,7 +263,7 @@ const (
 
 	// OrphanTimeout: a closed socket with data left
 	//  - before: gives up after 60 s
-	//  - since: gives up after [108 s or 340 s](guest-reference.md#network), or its user timeout
+	//  - since: gives up after 108 s or 340 s, or its user timeout
 	OrphanTimeout Rule = 3
 
 	// Linger: `close` with a positive `SO_LINGER`
@@ -283,7 +283,7 @@ const (
 
 	// FreshPIDs: process ids after an exit or a kill
 	//  - before: begin at 100 again
-	//  - since: [go on](guest-reference.md#time-and-goroutines), except in a Compose project
+	//  - since: go on, except in a Compose project
 	FreshPIDs Rule = 3
 
 	// TouchDevices: `futimens` on a device, a pipe or a socket
@@ -332,17 +332,17 @@ const (
 
 	// SuspendFaults: `$ANTITHESIS_STOP_FAULTS`
 	//  - before: ends the faults
-	//  - since: [suspends them](compose-reference.md#differences-from-antithesis)
+	//  - since: suspends them
 	SuspendFaults Rule = 3
 
 	// RestartPolicies: `restart` of a Compose service
 	//  - before: treats `on-failure` as `always`, without a limit; PostgreSQL and Redis ignore it
-	//  - since: is [as in Docker](compose-reference.md#the-keys-of-a-service)
+	//  - since: is as in Docker
 	RestartPolicies Rule = 3
 
 	// Jobs: a service that exits with 0 and has never opened a port
 	//  - before: violates `exit`
-	//  - since: is [a job](compose-reference.md#nodes)
+	//  - since: is a job
 	Jobs Rule = 3
 
 	// StopSignals: `terminate` of a service
@@ -352,7 +352,7 @@ const (
 
 	// HealthTimes: a health check
 	//  - before: has two minutes, and 30 s for each try
-	//  - since: has [the times of its keys](compose-reference.md#the-setup-phase)
+	//  - since: has the times of its keys
 	HealthTimes Rule = 3
 
 	// InstalledHealthChecks: the health check of an installed PostgreSQL or Redis
@@ -377,7 +377,7 @@ const (
 
 	// WritableMounts: the project's folder, and bind mounts without `:ro`
 	//  - before: are read-only
-	//  - since: are [writable in the node](compose-reference.md#files-and-programs), and `PYTHONDONTWRITEBYTECODE` is set
+	//  - since: are writable in the node, and `PYTHONDONTWRITEBYTECODE` is set
 	WritableMounts Rule = 3
 
 	// JVMOptions: a service whose command is `java`
@@ -393,7 +393,7 @@ const (
 
 // The runner, since version 4.
 const (
-	// BaselineComparison: the [checks of recovery](guest-runs.md#recovery)
+	// BaselineComparison: the checks of recovery
 	//  - before: ask for one pass of the probe, and for one request of each kind that has a period of up to a minute
 	//  - since: compare passes in a row, health checks and successful requests with the baseline; so a health check that nobody awaits has its programs too
 	BaselineComparison Rule = 4
@@ -405,7 +405,7 @@ const (
 
 	// AlwaysSettle: the wait of guests for late effects, if idle time is expensive
 	//  - before: is left out in most seeds
-	//  - since: is [shortened](runs.md#wait-for-late-effects) if need be
+	//  - since: is shortened if need be
 	AlwaysSettle Rule = 4
 
 	// StandbyListens: a standby that takes the place of a server which never listens again
@@ -418,7 +418,7 @@ const (
 const (
 	// Writeback: data that a program has written and not synced
 	//  - before: can be lost in a power loss at any later time
-	//  - since: is [written back with time](guest-reference.md#file-systems), as on Linux
+	//  - since: is written back with time, as on Linux
 	Writeback Rule = 4
 
 	// ReceiveErrors: `IP_RECVERR` and `IPV6_RECVERR`, which the resolver of glibc sets
@@ -436,7 +436,7 @@ const (
 
 	// SignalLoops: a server with `RestartOnPanic` that keeps crashing with a signal such as SIGSEGV
 	//  - before: is not checked
-	//  - since: violates [`starts`](guest-runs.md#a-server-that-cannot-start)
+	//  - since: violates `starts`
 	SignalLoops Rule = 4
 
 	// SocketTables: `/proc/net/tcp` and `/proc/net/tcp6`
@@ -451,7 +451,7 @@ const (
 
 	// PermissionCaveats: an access that owners and modes forbid, in a node with an image
 	//  - before: succeeds
-	//  - since: succeeds, and the verdict has [a caveat](images.md#permissions)
+	//  - since: succeeds, and the verdict has a caveat
 	PermissionCaveats Rule = 4
 )
 
@@ -459,7 +459,7 @@ const (
 const (
 	// NameServer: the names of services
 	//  - before: are in `/etc/hosts`
-	//  - since: come from [a name server](compose-reference.md#names-and-ports), which does not know stopped containers
+	//  - since: come from a name server, which does not know stopped containers
 	NameServer Rule = 4
 
 	// NewAddresses: the new container after `recreate`
@@ -484,7 +484,7 @@ const (
 
 	// MaskedSecrets: the value of a secret in a log line, a message or a command
 	//  - before: is recorded
-	//  - since: is [masked](compose-reference.md#secrets)
+	//  - since: is masked
 	MaskedSecrets Rule = 4
 )
 
@@ -492,7 +492,7 @@ const (
 const (
 	// HandlerFileSystems: the files of a handler, in a test with `Config.FileSystem`
 	//  - before: ignore it
-	//  - since: follow [its rules](guest-reference.md#file-systems)
+	//  - since: follow its rules
 	HandlerFileSystems Rule = 5
 
 	// LongLatencies: an override of a message's `latency` is within the fault model
@@ -518,7 +518,7 @@ const (
 const (
 	// UnservedClients: clients that all end with a failed operation, in a run without a probe, an audit or episodes
 	//  - before: pass
-	//  - since: [run again](guest-runs.md#a-cluster-that-serves-no-client), and one must succeed
+	//  - since: run again, and one must succeed
 	UnservedClients Rule = 5
 
 	// LivenessWithinModel: a server that `Config.Live` stops, in a test whose faults exclude a power loss
@@ -531,7 +531,7 @@ const (
 const (
 	// GrowingStore: the clients of a Raft in `protocoltest`
 	//  - before: use two keys
-	//  - since: [add more keys](own-protocol.md#any-replicated-store) in some seeds
+	//  - since: add more keys in some seeds
 	GrowingStore Rule = 5
 
 	// KeepsServing: a lock or a two-phase commit in `protocoltest` that serves none of its living clients
@@ -549,7 +549,7 @@ const (
 
 	// EncodedSecrets: a secret in Base64, in hexadecimal, or with other escapes than Go's for URLs and JSON
 	//  - before: is recorded
-	//  - since: is [masked](compose-reference.md#secrets)
+	//  - since: is masked
 	EncodedSecrets Rule = 5
 )
 
@@ -567,7 +567,7 @@ const (
 
 	// PlausibleSchedules: the draws of a random schedule
 	//  - before: are uniform between their bounds
-	//  - since: follow their distributions, and the schedule [adds no luck](debugging.md#what-a-shrunk-plan-keeps)
+	//  - since: follow their distributions, and the schedule adds no luck
 	PlausibleSchedules Rule = 6
 )
 
@@ -575,7 +575,7 @@ const (
 const (
 	// AwaitedBounds: an invariant with a time bound that is still waiting when a run would end
 	//  - before: holds
-	//  - since: [is awaited](sim.md#invariants-with-a-time-bound), for up to three times its bound
+	//  - since: is awaited, for up to three times its bound
 	AwaitedBounds Rule = 7
 
 	// AgedHandlers: the servers of a seed of `Standard`, if they are handlers
@@ -585,40 +585,40 @@ const (
 
 	// NormalService: a Raft or a two-phase commit in `protocoltest`
 	//  - before: need only serve its clients
-	//  - since: must also [work well without faults](own-protocol.md#normal-service)
+	//  - since: must also work well without faults
 	NormalService Rule = 7
 
 	// ReturningLeaders: a seed whose random schedules have changing leaders
 	//  - before: tries only those
-	//  - since: also tries one in which [a leader returns](faults.md#random-schedules) and gets replies from its earlier term
+	//  - since: also tries one in which a leader returns and gets replies from its earlier term
 	ReturningLeaders Rule = 7
 
 	// MessageStorms: a run of handlers whose messages multiply
 	//  - before: goes on until 16 million events are pending
-	//  - since: [violates `message-storm`](debugging.md#a-message-storm) once more than a million are
+	//  - since: violates `message-storm` once more than a million are
 	MessageStorms Rule = 7
 
 	// LingeringClients: the process of a guest client in `protocoltest`, after its last operation
 	//  - before: exits
-	//  - since: [stays alive](own-protocol.md#existing-code), so that its library can finish work in the background
+	//  - since: stays alive, so that its library can finish work in the background
 	LingeringClients Rule = 7
 
 	// ProbedElections: guests that show a `role` and a `term`, in a test with only a probe
 	//  - before: get the recipes of any such test
-	//  - since: first get [those for an elected leader](guest-runs.md#themes)
+	//  - since: first get those for an elected leader
 	ProbedElections Rule = 7
 )
 
 // The work of the clients, since version 8.
 const (
-	// LongWorkloads: a [long workload](testing.md#long-workloads) under `Standard`
+	// LongWorkloads: a long workload under `Standard`
 	//  - before: has faults only at its start, and no more time than a short one
 	//  - since: has faults at a point that the seed chooses, and time to end
 	LongWorkloads Rule = 8
 
 	// ClientsGoOn: clients that are still being served at the end of the recovery phase, in a test without an audit
 	//  - before: are cut off
-	//  - since: [go on](runs.md#late-or-lost), unless there is a deadline
+	//  - since: go on, unless there is a deadline
 	ClientsGoOn Rule = 8
 
 	// SlowAudits: a service in `protocoltest` that keeps the audit waiting for longer than `MaxStall` or `Live.Bound`
@@ -628,7 +628,7 @@ const (
 
 	// StallsAreOutages: the time in which a clock drifts or a disk has a long queue, for `MaxStall` in `protocoltest`
 	//  - before: does not count
-	//  - since: counts, as for any [outage](availability.md#what-an-outage-is)
+	//  - since: counts, as for any outage
 	StallsAreOutages Rule = 8
 )
 
@@ -636,7 +636,7 @@ const (
 const (
 	// MessageLoops: a run of handlers in which endless exchanges of messages pile up
 	//  - before: goes on to its end
-	//  - since: [violates `message-storm`](debugging.md#a-message-storm)
+	//  - since: violates `message-storm`
 	MessageLoops Rule = 8
 
 	// ReceivedReplies: a write in the scenario `split-brain`, for `acknowledged-writes-kept`
@@ -657,6 +657,6 @@ const (
 const (
 	// PrivateValues: a value from the environment, `.env` or an `env_file` in a log line, a message or a command
 	//  - before: is masked if it looks like a credential
-	//  - since: is [masked](compose-reference.md#secrets) unless it is public
+	//  - since: is masked unless it is public
 	PrivateValues Rule = 8
 )

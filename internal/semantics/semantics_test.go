@@ -10,17 +10,12 @@ import (
 	"strings"
 	"sync"
 	"testing"
-
-	"distsim/internal/dev/golden"
 )
 
 const root = "../.."
 
 // A row is a rule as rules.go describes it.
-type row struct {
-	name, subject, before, since string
-	version                      int
-}
+type row struct{ name string }
 
 func read(t *testing.T, file string) string {
 	t.Helper()
@@ -40,7 +35,7 @@ func table(t *testing.T) (rows []row) {
 		if m[1] != m[5] || version <= First || version > Current {
 			t.Errorf("%s has the comment of %s and version %d; want its own, and %d to %d", m[5], m[1], version, First+1, Current)
 		}
-		rows = append(rows, row{name: m[5], subject: m[2], before: m[3], since: m[4], version: version})
+		rows = append(rows, row{name: m[5]})
 	}
 	if declared := strings.Count(source, " = "); declared != len(rows) {
 		t.Fatalf("rules.go declares %d rules, but describes %d with a subject, before and since", declared, len(rows))
@@ -99,23 +94,10 @@ func TestARuleAppliesFromItsVersionOn(t *testing.T) {
 	}
 }
 
-func TestManualHasTheTable(t *testing.T) {
-	const begin, end = "<!-- begin generated: semantics -->\n", "<!-- end generated: semantics -->\n"
-	head, rest, _ := strings.Cut(read(t, root+"/docs/reference/plans.md"), begin)
-	_, tail, found := strings.Cut(rest, end)
-	if !found {
-		t.Fatalf("docs/reference/plans.md lacks the lines %q and %q", begin, end)
+func TestManualNamesTheCurrentVersion(t *testing.T) {
+	if want := fmt.Sprintf("`semantics: %d`", Current); !strings.Contains(read(t, root+"/docs/reference/plans.md"), want) {
+		t.Errorf("docs/reference/plans.md does not recommend %s", want)
 	}
-	page := head + begin
-	for version := First + 1; version <= Current; version++ {
-		page += fmt.Sprintf("\n| rule | subject | before semantics %d | since semantics %[1]d |\n|---|---|---|---|\n", version)
-		for _, r := range table(t) {
-			if r.version == version {
-				page += fmt.Sprintf("| %s | %s | %s | %s |\n", r.name, r.subject, r.before, r.since)
-			}
-		}
-	}
-	golden.File(t, "docs/reference/plans.md", []byte(page+"\n"+end+tail))
 }
 
 func TestEachRuleIsUsedAndTestedOnBothSides(t *testing.T) {

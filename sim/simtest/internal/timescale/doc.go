@@ -12,5 +12,21 @@
 // succeeds, from 1s to 10s, without the setup. Their long_fault is a minute, or less if idle time is expensive.
 // Their recovery_phase is the fault phase, 10 timeouts and a minute.
 //
-// docs/reference/plans.md#parameters-of-a-test lists the other parameters that a seed writes.
+// A seed also writes these parameters, if it uses them. Most are fields of settings.Settings, which describes them.
+//
+//	late_work      how long the fault phase goes on after the clients; it is a part of fault_phase
+//	clients        unfinished: the clients did not end in a long run without faults, so they get no extra time
+//	awaited        the servers and jobs for which test commands wait, such as "n1 n3", or none
+//	age            how long the servers run before the clients begin; the start of a plan with faults must include it
+//	episodes       how long the load of each episode runs before its fault
+//	liveness       last_partition: the liveness phase stops the first group of the latest partition
+//	sync           how long each sync takes, in a seed with rounds
+//	boot_seed      the seed of the first boot
+//	warm_up        how long the clients run before the fault phase
+//	boots          the limit of restarts: "n1=20 n2=4" allows 20 restarts of n1, or 4 of n2, or 10 and 2
+//	late_timers    only in plans of earlier releases; a run that fails is repeated without it
+//	fast_restarts  likewise
+//
+// If a service recovers only after the next episode is due, all later faults move. A fault that names a request is an
+// episode of its own. The limit of restarts applies to generated faults and to supervisors, but not to listed faults.
 package timescale
