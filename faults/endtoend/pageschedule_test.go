@@ -2,7 +2,6 @@ package faults_test
 
 import (
 	"fmt"
-	"os"
 	"strings"
 	"testing"
 
@@ -10,19 +9,8 @@ import (
 	"distsim/internal/plan/schedule"
 )
 
-func TestGuestsPageHasTheRecipes(t *testing.T) {
-	const name = "docs/programs/guest-runs.md"
-	const begin, end = "<!-- begin generated: recipes -->\n\n", "\n\n<!-- end generated: recipes -->"
-	page, err := os.ReadFile("../../" + name)
-	if err != nil {
-		t.Fatal(err)
-	}
-	head, rest, _ := strings.Cut(string(page), begin)
-	_, tail, found := strings.Cut(rest, end)
-	if !found {
-		t.Fatalf("%s lacks the lines %q and %q", name, begin, end)
-	}
-	golden.File(t, name, []byte(head+begin+scheduleTable()+end+tail))
+func TestRecipesOfGuests(t *testing.T) {
+	golden.File(t, "testdata/faults/recipes.md", []byte(scheduleTable()+"\n"))
 }
 
 // scheduleTable is the first round of seeds.

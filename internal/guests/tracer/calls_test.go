@@ -137,7 +137,7 @@ These are the calls of linux/amd64. Any other fails with ENOSYS, and the trace n
 | reported | It fails with that error, and the trace names it |
 
 The column for Go guests applies to calls made through ` + "`os`, `net`, `syscall` or `golang.org/x/sys/unix`" + `. Goroutines, timers,
-the heap, ` + "`os/signal` and `os.Exit`" + ` need none of them. A star marks the calls at which a stall can delay a native program.
+the heap, ` + "`os/signal` and `os.Exit`" + ` need none of them. A star marks the calls at which the fault ` + "`stall`" + ` can delay a native program.
 `
 
 // manualList has a table for each topic, in which calls with the same support share a row.

@@ -7,6 +7,10 @@
 //
 // docs/programs/guest-reference.md#native-programs says what a program observes.
 //
+// Programs see one fixed processor if /proc/cpuinfo lists cpuid_fault, xsavec, aes, pclmulqdq, rdtscp and the features of
+// x86-64-v3. Even then xgetbv and approximations such as rsqrtps stay real. So does rdrand in generated code, and in a
+// function that cannot be located or decoded.
+//
 // # The way of a call
 //
 // A program calls fsync. The seccomp filter of package tracee stops its thread, and thread.run returns. thread.serve in

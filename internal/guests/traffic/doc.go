@@ -13,6 +13,33 @@
 //
 // Any bytes are valid input, and the memory of a connection is bounded.
 //
-// Runs are decoded if they keep their records, or check recovery. docs/programs/guest-reference.md#the-text-of-packets has the
-// format of each protocol, and docs/programs/guest-reference.md#passwords what is left out.
+// Runs are decoded if they keep their records, or check recovery.
+//
+// # A request and its reply in each protocol
+//
+//   - HTTP/1.1, HTTP/2: POST /charge {"order":"c2.3"} [Idempotency-Key: c2.3]; 200 OK true
+//   - gRPC, with fields by number, and over 64 bytes only the strings: gRPC /shop.Payments/Charge $1="c1.3" $2=5; gRPC
+//     status Unavailable: busy
+//   - PostgreSQL: SELECT * FROM t WHERE id = $1 [$1="c1.3"]; SELECT 1: (c1.3, 5)
+//   - Redis: SET k c1.3 NX PX 100; OK, "c1.3", (nil)
+//   - Redis Cluster, between its nodes: [cluster bus FAILOVER_AUTH_REQUEST in epoch 7]; [cluster bus PONG]
+//   - MongoDB: {find: "orders", filter: {n: 5}, $db: "shop"}; {n: 1, ok: 1}
+//   - net/rpc, also after HTTP's CONNECT, and hashicorp/raft: RequestVote{Term:2 LastIndex:0}; RequestVote reply {Term:2
+//     Granted:false}. A long list of log entries reads [len 9, terms 1×7 2×2]
+//   - gob, if the first value of a side defines a type: Accept{Ballot:3 Command:{Key:1 Value:"c1.3"}}
+//   - TLS: only the word TLS
+//   - any other, and UDP: lines of text; or 0x8104 "c1.3", and over 32 bytes only the printable parts
+//
+// A leading … continues an HTTP message. ⏎, ␍, ⇥ and ␣ stand for a line feed, a carriage return, a tab and each of several
+// blanks.
+//
+// # Passwords that are left out
+//
+//   - HTTP: Authorization and cookies; in a URL, user:password@ and parameters such as password, secret, api_key and
+//     access_token
+//   - PostgreSQL: authentication, the value of PASSWORD for roles and user mappings, and passwords in connection strings
+//   - Redis: those of AUTH, HELLO, MIGRATE and ACL SETUSER, and settings of CONFIG and SENTINEL such as requirepass and
+//     auth-pass
+//   - MongoDB: authentication, and the pwd of createUser and updateUser
+//   - net/rpc and gob: fields with names such as Password, Secret and AccessToken
 package traffic

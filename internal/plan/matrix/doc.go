@@ -10,7 +10,22 @@
 //	report.go   their results
 //	summary.go  those results as text
 //
-// docs/programs/guest-runs.md#rows-and-columns says which requests have rows.
+// docs/programs/guest-runs.md#rows-and-columns describes the columns.
+//
+// # Rows
+//
+// A request has a row if the servers send it in both halves of the baseline run. If servers repeat no request, the probe's
+// requests are the rows.
+//
+//   - A COMMIT is named after the statement before it. A request that both a request handler and a worker send has two
+//     rows.
+//   - A request that first appears after a fault, such as one to a spare server, gets a reset and a lost reply, each right
+//     after that fault. A seed adds at most four such requests.
+//   - BEGIN, ROLLBACK, SAVEPOINT, RELEASE, Redis's MULTI and the preparation of a statement have no rows. Nor have requests
+//     that a server sends only while it boots, or only for the first run of the probe.
+//
+// With --keep-going or known causes, the rest of a failed batch runs too. A cause that recurs in a batch is not confirmed
+// again: its likeliest cell is listed as a suspect, and some following cells may be skipped.
 //
 // # Order and length
 //

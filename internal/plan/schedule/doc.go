@@ -44,4 +44,56 @@
 // Clients wait for each server that opens a TCP port within 30 s. If they have only a few operations, most faults wait
 // until one has succeeded. Aged seeds idle for one to ten minutes, or less where that is expensive. Restarts are limited so
 // that a seed without episodes costs about three runs without faults.
+//
+// # Which table a test takes
+//
+// testdata/faults/recipes.md shows the first pass through each table. With only a probe, the fault matrix takes the first
+// seeds, and row 1 follows its last one. If such a test allows partitions, and three or more servers show a role and a
+// term, four rows for elections come before the matrix.
+//
+// Servers are replicas if three or more run one program and talk to each other. A server leads another if its view shows
+// the role leader, primary or master, and the other has been a follower or has never led. One that leads two others and
+// talks to them is an elected leader. Without roles, one replica must send two others heartbeats, or exchange requests with
+// both.
+//
+// Some tests with clients and partitions get further rows:
+//
+//   - With any other server that leads, or with a coordinator, row 1 is "an isolated leader".
+//   - With an elected leader and a liveness check, "diverging logs" follows row 2.
+//   - With clock drift or offsets, "a lease holder with a slow clock" follows row 4.
+//
+// Later passes repeat the themes in order, and take the other series of episodes in turn. A row with episodes has a theme
+// instead if the clients cannot run again. A theme whose faults the test does not allow becomes "random patterns". Seeds
+// also take in turn the kinds that a test has added, such as sync_fail.
+//
+// # Themes
+//
+//   - long delays, brief delays: single requests or replies are held, for longer or shorter than a timeout.
+//   - crashes after acknowledgements: the servers that took part in an operation crash right after its acknowledgement, and
+//     later all servers.
+//   - resets: connections break before a request or its reply arrives.
+//   - pauses: a node stops before a message arrives; the first requests after it resumes are held.
+//   - partitions and clock offsets: the two ends of a message are separated, among brief delays; clocks are set back if the
+//     test allows it.
+//   - slow disks: syncs stall, among long delays.
+//   - crashes at syncs, crashes after disk stalls: servers restart during or right after a sync, or at the end of a stall.
+//   - long outages: a server is away for longer than its callers retry.
+//   - mixed faults: long delays, resets and restarts.
+//   - scenes: those that protocols of handlers get, or timed faults.
+//   - a member that misses a restart of all: the leader changes two or three times; one member is cut off; all restart and
+//     serve without it; it returns as the leader is cut off. Each stage waits for operations to succeed.
+//   - an isolated leader: the leader is cut off from its peers while clients still reach it, until another has taken
+//     writes. All restart right after a write. Servers with an old or a short log stand for election.
+//   - rival candidates: the voters restart right after their votes, and another candidate asks them in the same term.
+//   - diverging logs: a leader takes entries that it cannot replicate, the others commit one in a new term, and it returns
+//     in place of its successor. Each bare majority on the way must serve before the next gets its turn; if it never does,
+//     the liveness check keeps it and stops the others.
+//   - short terms: figure 8 of the Raft paper: two leaders in a row take entries that they cannot replicate, and return in
+//     turn.
+//   - late votes: a candidate gets its votes after another has won a later term.
+//   - a lease holder with a slow clock: the holder is cut off with its clock slow and set back, while the others run fast.
+//     It is a client that was granted a lock, the leader, or the server that answers the clients.
+//
+// The last six themes wait for elections and writes. Unless the views show a leader, they infer it from the traffic. With
+// late messages, a server's messages are held while it is cut off.
 package schedule

@@ -48,5 +48,35 @@
 //	doubts.go        what the flags have named, and was not tested
 //	debug.go         one run under Delve
 //
-// docs/programs/stress.md has the rules and limits that users see.
+// docs/programs/stress.md has the rules and limits that users see. The sections below have the details that it leaves out.
+//
+// # Tests that time out
+//
+// Unless --timeout, -count or -shuffle is given, a test that keeps timing out gets fewer runs. If its first 4 seeds time
+// out, the others up to 24 get a minute each to pass. If some seeds pass, it gets no more after 5 timeouts.
+//
+// # Course labs
+//
+// A clerk begins one operation in 20 ms, and one in 200 ms after the test's first 1,100. Beyond a burst of 200 calls and
+// 200 a second, a ClientEnd delays calls by up to 100 ms. Shrinking starts no more runs after 5 CPU-seconds. A panic or a
+// data race after a test still fails it, because under go test it would hit the next test.
+//
+// # The native tier
+//
+// By default these tests use it: all tests of a package that needs cgo, or whose TestMain fails to start a process; those
+// of a lab whose code names a program main/NAME.go by the string "NAME"; and a test that fails on its first seeds with a
+// refused process, a missing executable or a need for cgo. A test stays a guest if one of its subtests works there, if it
+// shares its process with a test that has not failed, or if it has tried to start a client such as psql.
+//
+// # The servers of --with
+//
+// A named user accepts any password, unless all URLs with that user give the same one. Without ICU, or before
+// PostgreSQL 15, locale -a must list the locale. Once a server has been idle for 5 s, its timers of 10 ms or more can
+// fire late, by up to 1/32 of the further idle time.
+//
+// # Keys of --json
+//
+// Each test has its subtests. Several packages are listed under packages, with an error in those that cannot run.
+// same_as names the first test with the same failure, and only_leaks marks a test that fails only for leaks. runs counts
+// the runs of the seeds, and further_runs all others by their purpose.
 package stress

@@ -14,7 +14,7 @@ import (
 	"distsim/internal/text/textfile"
 )
 
-// The limits, which docs/programs/compose-reference.md states.
+// The limits of the files of a project. The error for each states it.
 const (
 	maxFileSize  = 1 << 20
 	maxText      = 16 << 20 // of all files, after aliases and variables are expanded
