@@ -30,7 +30,7 @@ func (a *app) lesson() *cobra.Command {
 predict what a run will do, then watch it and change it. Answer with a letter on a line,
 from the keyboard or a pipe. A terminal shows a screen at a time: Enter goes on, q quits.
 
-FILE.md is a lesson of your own; docs/teaching.md shows how to write one.
+FILE.md is a lesson of your own; docs/reference/course.md shows how to write one.
 
 Exit status: 0 success, 2 usage error, 130 interrupted (--state keeps your answers).`,
 		Example: `  simctl lesson                                the list

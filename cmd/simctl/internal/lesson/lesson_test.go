@@ -93,14 +93,14 @@ func lessons(t *testing.T) []*Lesson {
 	return all
 }
 
-// The list has every file once, with all that the catalogue says about it, and the teacher's page
+// The list has every file once, with all that the catalogue says about it, and the manual
 // has a row for it.
 func TestCatalogue(t *testing.T) {
 	entries, err := files.ReadDir("lessons")
 	if err != nil {
 		t.Fatal(err)
 	}
-	page, err := os.ReadFile("../../../../docs/teaching.md")
+	page, err := os.ReadFile("../../../../docs/reference/course.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -112,7 +112,7 @@ func TestCatalogue(t *testing.T) {
 			t.Errorf("%s: %d minutes, teaches %q", l.Name, l.Minutes, l.Teaches)
 		}
 		if !strings.Contains(string(page), fmt.Sprintf("\n| `%s` | %d |", l.Name, l.Minutes)) {
-			t.Errorf("docs/teaching.md has no row for %s and its %d minutes", l.Name, l.Minutes)
+			t.Errorf("docs/reference/course.md has no row for %s and its %d minutes", l.Name, l.Minutes)
 		}
 	}
 }
@@ -146,9 +146,9 @@ func TestRecordingsEndTheirLessons(t *testing.T) {
 	}
 }
 
-// The lesson that the teacher's page shows can be played.
+// The lesson that the manual shows can be played.
 func TestExample(t *testing.T) {
-	page, err := os.ReadFile("../../../../docs/teaching.md")
+	page, err := os.ReadFile("../../../../docs/reference/course.md")
 	if err != nil {
 		t.Fatal(err)
 	}
