@@ -65,7 +65,7 @@ func TestCtrlCKeepsTheViolationAndTheBestPlan(t *testing.T) {
 	}
 }
 
-// docs/debugging.md says so.
+// docs/reference/reports.md says so.
 func TestAHandlerOfTheTestGetsCtrlCTwice(t *testing.T) {
 	t.Parallel()
 	newModule(t).fails(t, "interrupted with a handler", "", "the handler has got 2 interrupts")

@@ -178,8 +178,8 @@ func TestSweepLintInAWorkspace(t *testing.T) {
 	write(t, filepath.Join(app.dir, "store", "clock.go"), "package store\n\nimport \"time\"\n\nvar Started = time.Now()\n")
 	app.mustRun(t, "rm go.mod go.sum && go mod init example.com/app && go work init . "+shell.Quote(repository(t)))
 	const command = "go run distsim/cmd/simlint ./..."
-	if page := pageText(t, modulesPage); !strings.Contains(page, "In a workspace `"+command+"`") {
-		t.Errorf("%s does not say what to do in a workspace: %s", modulesPage, command)
+	if page := pageText(t, setupPage); !strings.Contains(page, "In a workspace `"+command+"`") {
+		t.Errorf("%s does not say what to do in a workspace: %s", setupPage, command)
 	}
 	found, ok := app.run(t, "GOFLAGS= GOWORK= "+command)
 	if ok {
@@ -188,7 +188,7 @@ func TestSweepLintInAWorkspace(t *testing.T) {
 	contains(t, found, "store/clock.go:5:20: clock: time.Now depends on the machine's clock")
 }
 
-// TestSweepDefinedOnceInAnotherModule follows docs/testing.md with the register as a scenario:
+// TestSweepDefinedOnceInAnotherModule follows docs/reference/simtest.md with the register as a scenario:
 // its go test is all that simctl needs to run, hunt and replay it, and to break it.
 func TestSweepDefinedOnceInAnotherModule(t *testing.T) {
 	testlevel.FurtherOnly(t)
@@ -213,7 +213,7 @@ func TestSweepDefinedOnceInAnotherModule(t *testing.T) {
 }
 
 // ownPage is about scenarios of one's own.
-const ownPage = "docs/testing.md"
+const ownPage = "docs/reference/simtest.md"
 
 // writeSimctl puts the page's program into the module, with the scenario that it
 // names.
@@ -241,6 +241,9 @@ func (a app) writeSimctl(t *testing.T) {
 
 // modulesPage is about using distsim from another module.
 const modulesPage = "docs/tutorial.md"
+
+// setupPage has the other ways to do that.
+const setupPage = "docs/reference/setup.md"
 
 // shellBlock is the page's block of shell commands that begins so, as one command that
 // ends where one of them fails.
@@ -304,7 +307,7 @@ func newApp(t *testing.T) app {
 // setUpAsInTheManual makes go.mod and go.sum anew, for the code that the module has.
 func (a *app) setUpAsInTheManual(t *testing.T) {
 	t.Helper()
-	contains(t, pageText(t, "docs/programs/guests.md"), "mod edit -replace=distsim=$PWD; go -C /tmp/kvd get -t . ")
+	contains(t, pageText(t, "docs/programs/guests.md"), "$ go mod edit -replace=distsim=$CHECKOUT\n$ go get -t .\n")
 	a.complete = true
 	a.mustRun(t, "rm go.mod go.sum && go mod init example.com/app && go mod edit -replace=distsim="+shell.Quote(repository(t)))
 	a.mustRun(t, "go -C store get -t .")

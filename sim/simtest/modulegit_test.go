@@ -11,7 +11,7 @@ import (
 	"distsim/internal/text/shell"
 )
 
-// TestFromAGitServer follows docs/tutorial.md where distsim is on a git server, with a
+// TestFromAGitServer follows docs/reference/setup.md where distsim is on a git server, with a
 // repository in a folder as the server: git is told to look there, and never to use https.
 func TestFromAGitServer(t *testing.T) {
 	testlevel.Costly(t)
@@ -28,7 +28,7 @@ func TestFromAGitServer(t *testing.T) {
 	server := filepath.Join(t.TempDir(), "team")
 	app.serve(t, filepath.Join(server, "distsim.git"))
 
-	replace, _, _ := strings.Cut(shellBlock(t, modulesPage, "go mod edit -require=distsim@v0.0.0 -replace=distsim=git."), " && ")
+	replace, _, _ := strings.Cut(shellBlock(t, setupPage, "go mod edit -require=distsim@v0.0.0 -replace=distsim=git."), " && ")
 	commit := app.mustRun(t, "git -C "+shell.Quote(filepath.Join(server, "distsim.git"))+" rev-parse --short=12 HEAD")
 	commit = strings.TrimSpace(commit)
 	app.mustRun(t, strings.Replace(replace, "@COMMIT", "@"+commit, 1))

@@ -57,7 +57,7 @@ func checkOut(t *testing.T) app {
 		t.Skipf("needs symbolic links: %v", err)
 	}
 	a.write(t, "hasty")
-	a.step(t, "go mod init example.com/app && "+shellBlock(t, modulesPage, "go mod edit -replace=distsim=../distsim"), 0)
+	a.step(t, shellBlock(t, modulesPage, "go mod init example.com/app"), 0)
 	if testlevel.Pick(t, true, true, false) { // the build cache is keyed by folder, so the link would compile all of distsim
 		a.step(t, "go mod edit -replace=distsim="+shell.Quote(repository(t)), 0)
 	}

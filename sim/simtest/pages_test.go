@@ -12,9 +12,10 @@ import (
 func TestCodeOfThePages(t *testing.T) {
 	code := ""
 	for _, path := range []string{"../examples/example_test.go", "../examples/property_test.go", "../examples/scenario_example_test.go", "../examples/manual_example_test.go", "doc.go",
-		"../examples/register/register_test.go", "internal/availability/manual_test.go", "../../scenarios/examples/raft_test.go",
+		"../../scenarios/examples/ownlock_test.go", "internal/availability/manual_test.go", "../../scenarios/examples/raft_test.go",
 		"../../scenarios/examples/commit_test.go", "../../scenarios/examples/lock_test.go", "../../cmd/simctl/internal/page/own_test.go",
-		"../../testdata/guide/store_test.go", "../../testdata/guesttutorial/kvd_test.go", "../../testdata/guestservices/payments_test.go",
+		"../../scenarios/protocoltest/controls_test.go", "../../scenarios/protocoltest/raft_adapter_test.go", "../../scenarios/protocoltest/commit_adapter_test.go",
+		"../../testdata/guesttutorial/kvd_test.go", "../../testdata/guestservices/payments_test.go",
 		"../../testdata/guestservices/locks_test.go", "../../testdata/guestpostgres/shop_test.go", "../../testdata/guestpython/tickets_test.go"} {
 		text, err := os.ReadFile(path)
 		if err != nil {
@@ -23,7 +24,7 @@ func TestCodeOfThePages(t *testing.T) {
 		code += string(text) + strings.ReplaceAll(string(text), "\n//\t", "\n")
 	}
 	shown := 0
-	for _, page := range []string{"README.md", "docs/protocols.md", "docs/tutorial.md", "docs/testing.md", "docs/reference/sim.md", "docs/programs/guests.md", "docs/reference/availability.md"} {
+	for _, page := range []string{"README.md", "docs/protocols.md", "docs/tutorial.md", "docs/testing.md", "docs/reference/simtest.md", "docs/reference/sim.md", "docs/programs/guests.md", "docs/reference/availability.md"} {
 		for _, block := range regexp.MustCompile("(?s)\n```go\n(.*?)```").FindAllStringSubmatch(pageText(t, page), -1) {
 			shown++
 			program := strings.HasPrefix(block[1], "package main\n") // TestSweepCommandsFromAnotherModule runs it

@@ -33,8 +33,8 @@ var gate = sync.OnceFunc(func() {
 })
 `
 
-// readmeModule changes to a new folder with the README's test, in which a statement replaces the Sync.
-func (h *harness) readmeModule(statement string) {
+// registerModule changes to a new folder with the test of sim/examples/register, in which a statement replaces the Sync.
+func (h *harness) registerModule(statement string) {
 	root, err := filepath.Abs("../../..")
 	h.ok(err)
 	read := func(name string) string {
@@ -42,12 +42,10 @@ func (h *harness) readmeModule(statement string) {
 		h.ok(err)
 		return string(data)
 	}
-	_, code, _ := strings.Cut(read("README.md"), "```go\npackage register\n")
-	code, _, _ = strings.Cut(code, "```")
-	code = strings.Replace(code, "log.Sync()", statement, 1)
+	code := strings.Replace(read("sim/examples/register/register_test.go"), "log.Sync()", statement, 1)
 	code = strings.Replace(code, "w.AddServer(", "if w.Seed() > 1 { gate() }; w.AddServer(", 1)
 	h.dir = h.TempDir()
-	h.write("register_test.go", "package register\n"+code)
+	h.write("register_test.go", code)
 	h.write("gate_test.go", gated)
 	h.write("go.sum", read("go.sum"))
 	h.write("go.mod", strings.Replace(read("go.mod"), "module distsim", "module example.com/register", 1)+
@@ -55,25 +53,25 @@ func (h *harness) readmeModule(statement string) {
 }
 
 const (
-	ofReadme    = " --test ./.TestRegister"
-	readmeHunt  = "simfleet hunt --seeds 2-1000 --no-explain --lease 3s --nats %s" + ofReadme // seed 1 also runs when the test starts
-	readmeFails = `FAIL, seed \d+ violates linearizable`
+	ofRegister    = " --test ./.TestRegister"
+	registerHunt  = "simfleet hunt --seeds 2-1000 --no-explain --lease 3s --nats %s" + ofRegister // seed 1 also runs when the test starts
+	registerFails = `FAIL, seed \d+ violates linearizable`
 )
 
 func TestGoTestOnWorkersWithCopies(t *testing.T) {
 	h := newHarness(t)
 	_, url := h.server("hub", -1, "", "")
-	h.readmeModule("")
-	hunt := h.start(readmeHunt, url)
+	h.registerModule("")
+	hunt := h.start(registerHunt, url)
 
-	h.readmeModule("")
+	h.registerModule("")
 	g := h.gate("")
-	h.start(worker+ofReadme, url)
+	h.start(worker+ofRegister, url)
 	victim, _ := g.next()
 	h.gateEnv = ""
-	h.start(worker+ofReadme, url).says("-j 1")
+	h.start(worker+ofRegister, url).says("-j 1")
 	victim.kill()
-	hunt.exits(1, readmeFails)
+	hunt.exits(1, registerFails)
 
 	plans, _ := filepath.Glob(filepath.Join(hunt.Dir, "failures", "register.TestRegister-*.yaml"))
 	if len(plans) != 1 {
@@ -85,7 +83,7 @@ func TestGoTestOnWorkersWithCopies(t *testing.T) {
 	if out, err := replay.CombinedOutput(); err == nil || !strings.Contains(string(out), "exact replay") {
 		t.Errorf("go test does not replay the failure: %v\n%s", err, out)
 	}
-	h.start("simfleet results %s --nats %s", hunt.id(), url).exits(1, readmeFails)
+	h.start("simfleet results %s --nats %s", hunt.id(), url).exits(1, registerFails)
 	h.start("simfleet resume %s --nats %s", hunt.id(), url).exits(2, "^$").says("with --test example.com/register.TestRegister")
 }
 
@@ -93,20 +91,20 @@ func TestSweepGoTestOnUnfitWorkers(t *testing.T) {
 	testlevel.ReleaseOnly(t, "links a go test five times")
 	h := newHarness(t)
 	_, url := h.server("hub", -1, "", "")
-	h.readmeModule("log.Sync()")
-	otherBuild := h.start(worker+ofReadme, url).says(`build (\S+), -j`)
-	h.readmeModule("")
-	hunt := h.start(readmeHunt, url)
+	h.registerModule("log.Sync()")
+	otherBuild := h.start(worker+ofRegister, url).says(`build (\S+), -j`)
+	h.registerModule("")
+	hunt := h.start(registerHunt, url)
 	hunt.says("the workers have " + otherBuild + "; run this binary with 'worker --test example.com/register.TestRegister'")
 
 	g := h.gate("")
 	h.write("die", "")
-	h.start(worker+ofReadme, url)
+	h.start(worker+ofRegister, url)
 	orphaned, pass := g.next()
 	pass()
 	orphaned.exits(2, "^$").says("the test ended in the middle of a run")
 
 	hunt.kill()
 	h.gateEnv = ""
-	h.start("simfleet resume %s -j 2 --shrink --nats %s"+ofReadme, hunt.id(), url).exits(1, "(?s)"+readmeFails+".*-small.yaml")
+	h.start("simfleet resume %s -j 2 --shrink --nats %s"+ofRegister, hunt.id(), url).exits(1, "(?s)"+registerFails+".*-small.yaml")
 }

@@ -80,7 +80,7 @@ func TestHuntStaysWithinLimits(t *testing.T) {
 	}
 }
 
-// manualPermissions are those that docs/ci.md lists.
+// manualPermissions are those that docs/reference/fleet.md lists.
 const manualPermissions = `permissions {
 	publish: ["$JS.>", "$KV.SIMFLEET.>", "$O.SIMFLEET.>", "simfleet.>", "_INBOX.>"]
 	subscribe: ["simfleet.>", "_INBOX.>"]}`

@@ -18,7 +18,7 @@ import (
 	"distsim/internal/dev/testlevel"
 )
 
-// project is a user's module with the README's register and the tests of testdata/others.go.txt.
+// project is a user's module with the test of sim/examples/register and the tests of testdata/others.go.txt.
 type project struct {
 	testing.TB
 	dir, simctl string
@@ -54,7 +54,7 @@ func newProject(t testing.TB) project {
 	p.must(err)
 	p.simctl, err = buildtest.Simctl(".", t.TempDir())
 	p.must(err)
-	p.register = regexp.MustCompile("package register\n[^`]*").FindString(p.read(root + "/README.md"))
+	p.register = p.read(root + "/sim/examples/register/register_test.go")
 	module := fmt.Sprintf("module example.com/register\nrequire distsim v0.0.0\nreplace distsim => %q", root)
 	p.write("go.mod", strings.Replace(p.read(root+"/go.mod"), "module distsim", module, 1))
 	p.write("go.sum", p.read(root+"/go.sum"))
@@ -265,7 +265,7 @@ func interruptEndsTheTest(s ownServer) {
 	}
 }
 
-// A move in the README's register, from the page's request to the answer. Each gives a new run, which fails and is explained.
+// A move in that register, from the page's request to the answer. Each gives a new run, which fails and is explained.
 func BenchmarkMoveInOwnTest(b *testing.B) {
 	s := newProject(b).serve("--test", "example.com/register.TestRegister")
 	const crashed = "quiet;crash n1 at 10.5ms"

@@ -11,7 +11,7 @@ import (
 	"distsim/internal/dev/sweep"
 )
 
-// From the README's failing register to a crash by hand, the fix, and the passing run beside the failing one.
+// From a failing register to a crash by hand, the fix, and the passing run beside the failing one.
 func TestSweepOwnTestInTheBrowser(t *testing.T) {
 	sweep.Only(t)
 	tab := browsertest.Tab(t, 1280, 720)

@@ -130,7 +130,7 @@ var essential = regexp.MustCompile(`(?i)publish to "(\$JS\.API|\$KV|\$O|simfleet
 // onError takes the errors that the server sends apart from any answer.
 func (b *Broker) onError(_ *nats.Conn, _ *nats.Subscription, err error) {
 	if errors.Is(err, nats.ErrPermissionViolation) && essential.MatchString(err.Error()) {
-		b.deny(fmt.Errorf("%w; allow this user the subjects that docs/ci.md lists", err))
+		b.deny(fmt.Errorf("%w; allow this user the subjects that docs/reference/fleet.md lists", err))
 		return
 	}
 	b.note(err.Error())
