@@ -6,10 +6,11 @@ import (
 	"distsim/sim"
 )
 
-// Crash stops nodes at once. Memory, timers and held sends are lost, and unsynced
-// writes as the crash model says. Messages that the node sent still arrive; those to
+// Crash stops nodes at once. Memory, timers and held sends are lost. The crash model
+// decides which unsynced writes remain. Messages that the node sent still arrive; those to
 // it are lost while it is down. BeforeEffect, with `after:`, crashes the node inside
-// the step that `after:` names: that effect and all later ones of the step never happen.
+// the step that `after:` names: the write, sync, send or timer with that number, and all
+// later ones, never happen.
 //
 // On the disk of a guest, or of a handler in a test that names a file system,
 // the model keep-sectors keeps any subset of the sectors of each

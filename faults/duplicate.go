@@ -3,9 +3,9 @@ package faults
 import "distsim/sim"
 
 // Duplicate delivers messages twice with a probability of PPM parts per million, on all
-// links or those of its Scope. The copy has its own latency. Each message is decided when
-// it is sent, so those in flight arrive once. FIFO links duplicate nothing. Healing ends
-// it; copies in flight still arrive.
+// links or those of its Scope. The copy has its own latency. Messages that are already in flight
+// arrive once. FIFO links duplicate nothing. Copies that are in flight when the fault heals
+// still arrive.
 type Duplicate struct {
 	PPM int64
 	Scope

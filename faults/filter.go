@@ -7,10 +7,10 @@ import (
 	"distsim/sim"
 )
 
-// Filter drops all messages of one Type from some nodes to others; without From or To,
-// from or to all. Type is a name from the trace: raft/raft.Append for one part, or
-// raft.Append for every part. Messages in flight that would arrive during the fault are
-// dropped too, and a FIFO stream breaks. Healing lets new ones through.
+// Filter drops all messages of one Type from some nodes to others. From and To default to
+// all nodes. Type is a name from the trace: raft/raft.Append matches only in the part raft of a
+// node, and raft.Append in every part. Messages in flight that would arrive during the fault are
+// dropped too, and a FIFO stream breaks.
 type Filter struct {
 	Type     string
 	From, To []sim.NodeID

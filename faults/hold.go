@@ -4,7 +4,7 @@ import "distsim/sim"
 
 // Hold stops deliveries on all links, or those of its Scope: messages that would arrive
 // during the fault wait in the network, whether sent before or since. Healing releases
-// them (turmoil's release): they arrive at that instant, in the order in which they would
+// them: they arrive at that instant, in the order in which they would
 // have arrived.
 //
 // Held messages survive a crash of their sender. They are lost if the receiver is down or

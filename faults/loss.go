@@ -3,9 +3,8 @@ package faults
 import "distsim/sim"
 
 // Loss drops messages with a probability of PPM parts per million, on all links or those
-// of its Scope, in addition to the loss that the network is configured with. Each message
-// is decided when it is sent, so those in flight still arrive. FIFO links lose nothing.
-// Healing ends the loss.
+// of its Scope, in addition to the loss that the network is configured with. Messages
+// that are already in flight still arrive. FIFO links lose nothing.
 type Loss struct {
 	PPM int64
 	Scope

@@ -5,8 +5,8 @@ import "distsim/sim"
 // Pause stops processes, while the clocks and disks of their nodes continue. Messages
 // wait in the inbox in order, timers fire late, and held sends leave on resume. The
 // process does not know that it was paused. BeforeEffect, with `after:`, pauses it inside
-// the step that `after:` names: that effect and all later ones of the step happen on
-// resume.
+// the step that `after:` names: the write, sync, send or timer with that number, and all
+// later ones, happen on resume.
 //
 // Healing resumes a process when no other fault pauses it. A crash ends the pause, and
 // the restarted process is not paused.

@@ -4,7 +4,7 @@ import "distsim/sim"
 
 // ReadError makes reads fail while it lasts: File.Read returns an error, and File.Bytes
 // terminates the process, as a fault in a memory-mapped file does. Writes and syncs still
-// work. The process may terminate itself, so the node counts as down. After healing
+// work. The process may terminate itself, so the node counts towards the limit on servers that are down. After healing
 // reads work again, and a process that has terminated itself is restarted.
 type ReadError struct{ Storage }
 

@@ -6,8 +6,8 @@ import "distsim/sim"
 // an error at once. The data it covered stays readable, but no later sync makes it
 // durable, not even after the process has restarted on the same node: it must be
 // written again (PostgreSQL's fsync problem of 2018). After a power loss it is gone. With
-// Keeps: some, a random part of it, from the first change on, had reached the disk, and is
-// still there: POSIX leaves that open.
+// Keeps: some, a random prefix of the changes has reached the disk and survives,
+// which POSIX also allows.
 //
 // In a guest, half of the failed syncs also let pages be evicted from the cache: at once, within
 // a second, or when the next process starts. Reads of those pages then return the old data.

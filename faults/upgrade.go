@@ -10,7 +10,7 @@ import (
 // Upgrade moves nodes to another build, To, of their program. The process is stopped
 // as by the fault terminate (a guest is sent SIGTERM; memory, timers and held sends are
 // lost, all writes are kept) and started on the new build. `for` is the downtime; messages to the node are lost
-// meanwhile. Healing starts the node, unless it has been up since. It then stays on
+// meanwhile. Healing starts the node, unless it has already restarted. It then stays on
 // that build until another upgrade, which may also go back to an older build. A rolling
 // upgrade is one such fault for each node.
 //

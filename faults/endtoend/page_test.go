@@ -94,7 +94,7 @@ Lost messages and lost data stay lost, and a clock keeps the time that it has ga
 
 A *fault model* (~faults.Model~) lists the kinds that a system must tolerate, and their limits. Each seed generates its own faults within the model.
 Some seeds inject faults at random times. Others react to the run: they cut off the leader, or crash a node during a sync.
-A plain ~faults.Model~ uses only random times, unless it sets ~Scenes~ and ~Patterns~. ~go doc distsim/faults~ describes these strategies.
+A model of your own uses only random times, unless it sets the fields ~Scenes~ and ~Patterns~, as ~simtest.Standard~ does. ~go doc distsim/faults~ describes these strategies.
 [Guests have further strategies](../programs/guest-runs.md).
 
 A crashed server may restart within microseconds. Set ~MinDowntime~ if your protocol relies on a longer outage.
@@ -102,7 +102,7 @@ A crashed server may restart within microseconds. Set ~MinDowntime~ if your prot
 ### Random schedules
 
 Under ~simtest.Standard~, some seeds of handlers first try *random schedules*. A schedule chooses which message arrives next, which timer
-fires and which server restarts. A failure counts only if a plan reproduces it within the fault model.
+fires and which server restarts. If a schedule fails, distsim turns it into a plan, and reports the failure only if that plan reproduces it within the fault model.
 
 Such a seed builds its world several times, and gives ~Judge~ histories that end early. So a ~Judge~ should return an error and not call ~t.Error~.
 A test gets no schedules if it sets ~Chaos~ or ~Faults.Most~, lacks ~partition~, or uses ~RoundsWithinMost~ or ~RoundsOff~.
@@ -110,10 +110,10 @@ A test gets no schedules if it sets ~Chaos~ or ~Faults.Most~, lacks ~partition~,
 ### Rounds
 
 A protocol's own repairs hide many bugs. For example, a heartbeat deposes a stale leader as soon as a partition heals. So some seeds have *rounds*:
-short periods that drop or repeat single types of messages between handlers. A type that no operation needs may be dropped for the whole run.
+short periods that drop or repeat single types of messages between handlers. If operations succeed without some type of message, such as heartbeats, a seed may drop that type for the whole run.
 
-~RoundMode~ in the fault model controls this. ~simtest.Standard~ sets ~faults.RoundsOn~, and a scenario must set the mode itself.
-Use ~faults.RoundsWithinMost~ if your protocol relies on ~Most~, the longest duration of a fault, or if each seed has other parameters.
+~RoundMode~ in the fault model turns rounds on or off. ~simtest.Standard~ sets ~faults.RoundsOn~, and a scenario must set the mode itself.
+~faults.RoundsWithinMost~ drops no type for the whole run. Use it if your protocol relies on ~Most~, the longest duration of a fault, or if each seed has other parameters.
 
 ## When a fault counts
 
@@ -129,7 +129,8 @@ Summaries and required coverage count only the faults that had an effect:
 | ~clock_drift~, ~clock_slew~, ~clock_freeze~ | a timer runs during the fault, or the node reads a clock during or after it |
 | ~crash~, ~terminate~, ~recreate~, ~wipe~, ~upgrade~, ~bit_rot~, ~fire_timer~ | it has a target |
 
-In the sections below, "Needs" says what the fault model and the world must have before a seed can generate the kind.
+In the sections below, "Needs" lists the fields of ~faults.Model~, and the number of servers, that a seed needs to generate the kind.
+A *held send* is a message that waits for its sender's syncs. A *FIFO link* is [an ordered stream](sim.md#messages).
 `
 
 // listOfKinds matches a cell of the first table, whose kinds become links.
