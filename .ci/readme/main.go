@@ -10,7 +10,7 @@
 // "cd DIR" holds to the end of its block.
 //
 // A block shows only what a person types. Comments on the lines directly before
-// it have the rest:
+// it have the rest, and are an error anywhere else:
 //
 //	<!-- in DIR -->         begin in this directory
 //	<!-- run COMMAND -->    first run this, such as an edit that the prose describes
@@ -139,7 +139,7 @@ func check(log io.Writer, sh shell, page string, update bool) (failed int, err e
 			fmt.Fprintf(log, "left to the release checks: %s:%d: $ %s\n", page, s.line, s.command)
 			continue
 		}
-		r := sh.run(s.folder + s.command)
+		r := sh.run(s.folder + " " + s.command)
 		if update && r.exit == s.exit {
 			shown[i] = refresh(r.lines, s.want)
 		}

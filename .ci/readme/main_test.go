@@ -21,6 +21,7 @@ func TestCheck(t *testing.T) {
 		{"slow build", "$ echo 'guest: still compiling kvd; a first build takes minutes'; echo PASS\nPASS", 0},
 		{"own tmp", "$ ls /tmp/\npage.md\n$ ls /tmp/*.md\n/tmp/page.md", 0},
 		{"program in own tmp", "$ echo echo ran > /tmp/x; chmod +x /tmp/x\n$ /tmp/x\nran", 0},
+		{"program in own tmp after cd", "$ cd /tmp/\n$ echo echo ran > y; chmod +x y\n$ /tmp/y\nran", 0},
 		{"with go", "$ go env GOCACHE >/dev/null", 0},
 		{"without go", "$ ! command -v go\n$ command -v gofmt >/dev/null # " + noGo, 0},
 		{"own bin", "$ cd \"$GOBIN\"; echo echo installed >ls; chmod +x ls\n$ ls\ninstalled", 0},
@@ -61,6 +62,36 @@ func TestCommentsBeforeABlock(t *testing.T) {
 	for _, comment := range []string{"<!-- exit 1 1 -->", "<!-- exit one -->"} {
 		if _, err := parse(comment + "\n" + console("$ false")); err == nil {
 			t.Errorf("%s is accepted before one command", comment)
+		}
+	}
+}
+
+func TestAMisplacedCommentIsAnError(t *testing.T) {
+	for _, after := range []string{"", "\n", "\n\n" + console("$ true"), "\nText.\n" + console("$ true"), "\n```sh\ntrue\n```\n"} {
+		if _, err := parse("<!-- in /tmp/ -->\n<!-- exit 1 -->" + after); err == nil {
+			t.Errorf("comments are accepted before %q", after)
+		}
+	}
+	if _, err := parse("```text\n<!-- exit 1 -->\n```\n"); err != nil {
+		t.Errorf("a comment that a block shows: %v", err)
+	}
+}
+
+// The gate gives this command only the pages that have a console block.
+func TestNoPageHasAMisplacedComment(t *testing.T) {
+	for _, pattern := range []string{"*.md", "docs/*.md", "docs/*/*.md", "adapters/*/README.md"} {
+		pages, _ := filepath.Glob("../../" + pattern)
+		if len(pages) == 0 {
+			t.Errorf("no page matches %s", pattern)
+		}
+		for _, page := range pages {
+			text, err := os.ReadFile(page)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if _, err := parse(string(text)); err != nil {
+				t.Errorf("%s:%v", page, err)
+			}
 		}
 	}
 }

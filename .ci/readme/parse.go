@@ -27,6 +27,9 @@ var (
 func parse(text string) (steps []step, err error) {
 	lines := strings.Split(text, "\n")
 	for i := 0; i < len(lines); i++ {
+		if instruction.MatchString(lines[i]) && (i+1 == len(lines) || !instruction.MatchString(lines[i+1]) && !opensConsole(lines[i+1])) {
+			return nil, fmt.Errorf("%d: %s is not directly before a console block", i+1, lines[i])
+		}
 		if !strings.HasPrefix(lines[i], "```") {
 			continue
 		}
@@ -37,7 +40,7 @@ func parse(text string) (steps []step, err error) {
 		for i++; i < len(lines) && !strings.HasPrefix(lines[i], "```"); {
 			i++
 		}
-		if strings.TrimSpace(lines[fence]) != "```console" {
+		if !opensConsole(lines[fence]) {
 			continue
 		}
 		block, err := parseBlock(lines[first:fence], lines[fence+1:i], first+1)
@@ -48,6 +51,8 @@ func parse(text string) (steps []step, err error) {
 	}
 	return steps, nil
 }
+
+func opensConsole(line string) bool { return strings.TrimRight(line, " \t\r") == "```console" }
 
 // parseBlock takes the comments before a block, its content, and the number of the first of those lines.
 func parseBlock(comments, content []string, line int) (steps []step, err error) {

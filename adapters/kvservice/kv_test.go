@@ -15,7 +15,7 @@ const timeout = 400 * time.Millisecond
 
 var verbs = map[ops.Kind]string{ops.Get: "get", ops.Put: "put", ops.Append: "append", ops.CAS: "cas", ops.Delete: "delete"}
 
-func kit(members bool) protocoltest.Raft {
+func adapter(members bool) protocoltest.Raft {
 	r := protocoltest.Raft{
 		Server:  func() sim.Node { return New(Defaults()) },
 		Timeout: timeout,
@@ -49,12 +49,12 @@ func kit(members bool) protocoltest.Raft {
 
 func run(t *testing.T, r protocoltest.Raft) {
 	cfg := r.Config()
-	cfg.Seeds = 40 // what this module tests is the reports of its bugs
+	cfg.Seeds = 40 // few, to keep the example quick
 	simtest.Run(t, cfg, func(_ *testing.T, w *sim.World) {
 		r.Build(w)
 		w.AddInvariant(sim.ReplicasAgree())
 	})
 }
 
-func TestKV(t *testing.T)      { run(t, kit(false)) }
-func TestMembers(t *testing.T) { run(t, kit(true)) }
+func TestKV(t *testing.T)      { run(t, adapter(false)) }
+func TestMembers(t *testing.T) { run(t, adapter(true)) }

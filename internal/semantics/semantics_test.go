@@ -14,9 +14,6 @@ import (
 
 const root = "../.."
 
-// A row is a rule as rules.go describes it.
-type row struct{ name string }
-
 func read(t *testing.T, file string) string {
 	t.Helper()
 	text, err := os.ReadFile(file)
@@ -26,7 +23,8 @@ func read(t *testing.T, file string) string {
 	return string(text)
 }
 
-func table(t *testing.T) (rows []row) {
+// ruleNames lists the rules that rules.go describes.
+func ruleNames(t *testing.T) (names []string) {
 	t.Helper()
 	source := read(t, "rules.go")
 	entry := regexp.MustCompile(`// (\w+): (.+)\n\t// +- before: (.+)\n\t// +- since: (.+)\n\t(\w+) Rule = (\d+)\n`)
@@ -35,12 +33,12 @@ func table(t *testing.T) (rows []row) {
 		if m[1] != m[5] || version <= First || version > Current {
 			t.Errorf("%s has the comment of %s and version %d; want its own, and %d to %d", m[5], m[1], version, First+1, Current)
 		}
-		rows = append(rows, row{name: m[5]})
+		names = append(names, m[5])
 	}
-	if declared := strings.Count(source, " = "); declared != len(rows) {
-		t.Fatalf("rules.go declares %d rules, but describes %d with a subject, before and since", declared, len(rows))
+	if declared := strings.Count(source, " = "); declared != len(names) {
+		t.Fatalf("rules.go declares %d rules, but describes %d with a subject, before and since", declared, len(names))
 	}
-	return rows
+	return names
 }
 
 // otherSources has the Go files of all other packages, by their paths.
@@ -103,8 +101,8 @@ func TestManualNamesTheCurrentVersion(t *testing.T) {
 func TestEachRuleIsUsedAndTestedOnBothSides(t *testing.T) {
 	used := matches(t, regexp.MustCompile(`semantics\.\w+`), false)
 	tested := matches(t, regexp.MustCompile(`semantics\.\w+\.(Before|Since)\(\)|Sides\(t, semantics\.\w+`), true)
-	for _, r := range table(t) {
-		rule := "semantics." + r.name
+	for _, name := range ruleNames(t) {
+		rule := "semantics." + name
 		if used[rule] == "" {
 			t.Errorf("no code asks for %s", rule)
 		}

@@ -62,23 +62,28 @@ var myLock = protocoltest.Lock{
 type lockClient struct {
 	p     *sim.Proc
 	token uint64
-	since time.Duration
+	until time.Duration
 }
 
 func (c *lockClient) Acquire() (uint64, bool) {
-	ok := c.call(acquire{})
+	ok := c.lease(acquire{})
 	return c.token, ok
 }
 
-func (c *lockClient) Renew() bool   { return c.call(renew{c.token}) }
-func (c *lockClient) Release() bool { return c.call(release{c.token}) }
-func (c *lockClient) Valid() bool   { return c.p.Elapsed()-c.since < leaseTime*9/10 }
+func (c *lockClient) Renew() bool { return c.lease(renew{c.token}) }
+func (c *lockClient) Valid() bool { return c.p.Elapsed() < c.until }
 
-func (c *lockClient) call(request sim.Message) bool {
+func (c *lockClient) Release() bool {
+	c.until = 0
+	reply, ok := sim.Call[lockAnswer](c.p, sim.Server(1), release{c.token}, leaseTime/2)
+	return ok && reply.OK
+}
+
+func (c *lockClient) lease(request sim.Message) bool {
 	sent := c.p.Elapsed()
 	reply, ok := sim.Call[lockAnswer](c.p, sim.Server(1), request, leaseTime/2)
 	if ok && reply.OK {
-		c.token, c.since = reply.Token, sent
+		c.token, c.until = reply.Token, sent+leaseTime*9/10
 	}
 	return ok && reply.OK
 }

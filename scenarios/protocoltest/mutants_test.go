@@ -115,14 +115,16 @@ func TestLockServerMutants(t *testing.T) {
 // noMargin ignores clock drift.
 type noMargin struct{ lockClient }
 
-func (c *noMargin) Valid() bool { return c.p.Elapsed()-c.since < leaseTime }
+func (c *noMargin) Valid() bool { return c.until > 0 && c.p.Elapsed() < c.until+leaseTime/10 }
 
 // fromReply counts its lease from the reply, and not from the request.
 type fromReply struct{ lockClient }
 
 func (c *fromReply) Acquire() (uint64, bool) {
 	token, ok := c.lockClient.Acquire()
-	c.since = c.p.Elapsed()
+	if ok {
+		c.until = c.p.Elapsed() + leaseTime*9/10
+	}
 	return token, ok
 }
 

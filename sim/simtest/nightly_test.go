@@ -15,7 +15,10 @@ import (
 // workflowScript matches the script of a step in docs/ci.md.
 var workflowScript = regexp.MustCompile(`(?m)^ {8}run: \|\n((?: {10}.*\n)+)`)
 
-// TestSweepNightlyJob runs the scripts of the workflow in docs/ci.md, in a module that was set up
+// workflowCommand matches a step of one line, which only the merge gate has.
+var workflowCommand = regexp.MustCompile(`(?m)^ {6}- run: (.+)$`)
+
+// TestSweepNightlyJob runs the scripts of both workflows in docs/ci.md, in a module that was set up
 // as docs/tutorial.md says. Only the hunt's seeds are fewer.
 func TestSweepNightlyJob(t *testing.T) {
 	testlevel.FurtherOnly(t)
@@ -44,6 +47,18 @@ func TestSweepNightlyJob(t *testing.T) {
 	if strings.Count(summary, "~~~") != 2*causes || !strings.Contains(summary, "crash") || strings.Contains(summary, "could not be explained") {
 		t.Errorf("want %d explanations in the summary:\n%s", causes, summary)
 	}
+	job.mergeGate(t)
+}
+
+// mergeGate runs the commands of the gate. The linter passes, and the test finds the bug.
+func (a app) mergeGate(t *testing.T) {
+	commands := workflowCommand.FindAllStringSubmatch(pageText(t, "docs/ci.md"), -1)
+	if len(commands) != 2 {
+		t.Fatalf("the merge gate of docs/ci.md has %d commands, want lint and test", len(commands))
+	}
+	a.step(t, "go get -tool distsim/cmd/simlint", 0)
+	a.step(t, commands[0][1], 0)
+	contains(t, a.step(t, commands[1][1], 1), "store/testdata/sim/TestRegister/", "needs no file")
 }
 
 // checkOut makes a module with a failing test, beside a link to distsim.

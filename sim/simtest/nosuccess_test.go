@@ -43,7 +43,8 @@ func TestCheckerNeedsASuccessfulOperation(t *testing.T) {
 	m.fails(t, "mute under any plan", "", "no operation succeeded in")
 	m.fails(t, "without operations", "", "no operation was recorded in 10 runs")
 	m.passes(t, "mute", "SIM_SEED=3", "operations  1 (1 unknown)", "note        no operation succeeded in 1 run")
-	m.fails(t, "mute without a checker", "", "clients record operations, but no checker reads them", "ERROR (see above) after seed 1")
+	doubt := submatch(t, pageText(t, "docs/testing.md"), "(?s)### Doubts\n.*?```text\n(.*?)```")
+	m.fails(t, "mute without a checker", "", "clients record operations, but no checker reads them", strings.Join(strings.Fields(doubt), " "), "ERROR (see above) after seed 1")
 	m.passes(t, "mute on purpose", "", "checked     only for panics and hangs", "accepted    no-checker: ")
 	if o := Try(checkedKV(1), 1, func(w *sim.World) { putTo(false)(t, w) }); o.Failed() {
 		t.Errorf("Try: got %v, want a pass", o)

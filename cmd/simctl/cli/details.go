@@ -16,6 +16,9 @@ func (a *app) showDetails(s *scenarios.Scenario) {
 	if bugs := bugsOf(s); len(bugs) > 0 {
 		t := a.sheet("Protocol.Bug", "meaning")
 		for _, b := range bugs {
+			if b.Needs != "" {
+				b.Shows += " (needs " + b.Needs + ")"
+			}
 			t.row(b.Name, b.Shows)
 		}
 		a.out.printf("\nA Go test can plant one of these bugs, to check that it is found:\n%s", t)

@@ -40,7 +40,7 @@ var huntSettings = []struct {
 	not         map[string]string // why a kind has nothing to set
 }{
 	{name: "rounds", try: (*huntCell).rounds, not: map[string]string{
-		"CheckStateMachine": "its actions are all its faults", "Compose": "guests have themes", "Maelstrom": "`--nemesis` names its faults"}},
+		"CheckStateMachine": "its actions are all its faults", "Compose": "guests have themes", "Maelstrom": "--nemesis names its faults"}},
 	{name: "repeats", try: (*huntCell).repeats},
 	{name: "one seed", try: (*huntCell).oneSeed},
 	{name: "limits of time", try: (*huntCell).limits},
@@ -49,9 +49,9 @@ var huntSettings = []struct {
 	{name: "saved plans", try: (*huntCell).saved},
 	{name: "variants of a guest's saved plan", try: (*huntCell).nearby},
 	{name: "shards", try: (*huntCell).shards},
-	{name: "`simctl merge`", try: (*huntCell).merge, needsSimctl: true},
-	{name: "`--resume`", try: (*huntCell).resume, needsSimctl: true},
-	{name: "`--junit`", try: (*huntCell).junit, needsSimctl: true},
+	{name: "simctl merge", try: (*huntCell).merge, needsSimctl: true},
+	{name: "resume", try: (*huntCell).resume, needsSimctl: true},
+	{name: "junit", try: (*huntCell).junit, needsSimctl: true},
 }
 
 func TestEveryHuntHasEverySetting(t *testing.T) {
@@ -62,7 +62,7 @@ func TestEveryHuntHasEverySetting(t *testing.T) {
 	for _, s := range huntSettings {
 		for _, k := range huntKinds {
 			if s.not[k.name] == "" {
-				t.Run(strings.Trim(s.name, "`-")+"/"+k.name, func(t *testing.T) {
+				t.Run(s.name+"/"+k.name, func(t *testing.T) {
 					s.try(newHuntCell(t, k, s.needsSimctl))
 				})
 			}

@@ -70,4 +70,10 @@ func TestListShowsTheBugs(t *testing.T) {
 	if _, bugs, _ := strings.Cut(simctl(t, "list", "raft").stdout, "Protocol.Bug"); !strings.Contains(bugs, "smaller-quorum") {
 		t.Errorf("the bugs lack smaller-quorum: %q", bugs)
 	}
+	_, bugs, _ := strings.Cut(simctl(t, "list", "twopc").stdout, "Protocol.Bug")
+	for _, want := range []string{"forgetful-coordinator", "only in memory (needs decisions=alone)", "majority (needs decisions=raft)"} {
+		if !strings.Contains(bugs, want) {
+			t.Errorf("the bugs of twopc lack %q: %q", want, bugs)
+		}
+	}
 }

@@ -273,13 +273,13 @@ type experimentDocument struct {
 type listDocument []listedScenario
 
 type listedScenario struct {
-	Name     string                         `json:"name"`
-	Shows    string                         `json:"shows"`
-	Problems []string                       `json:"problems"`
-	Twin     string                         `json:"twin"`
-	Varies   string                         `json:"varies"`
-	Explores bool                           `json:"explores"`
-	Bugs     []struct{ Name, Shows string } `json:"bugs"`
+	Name     string                                `json:"name"`
+	Shows    string                                `json:"shows"`
+	Problems []string                              `json:"problems"`
+	Twin     string                                `json:"twin"`
+	Varies   string                                `json:"varies"`
+	Explores bool                                  `json:"explores"`
+	Bugs     []struct{ Name, Shows, Needs string } `json:"bugs"`
 	Declares []struct {
 		Property string `json:"property"`
 		Promise  string `json:"promise"`

@@ -108,6 +108,7 @@ type listing struct {
 type listedBug struct {
 	Name  string `json:"name"`
 	Shows string `json:"shows"`
+	Needs string `json:"needs,omitempty"` // such as decisions=alone
 }
 
 type listedPromise struct {
@@ -154,13 +155,40 @@ func declared(s *scenarios.Scenario) []listedPromise {
 	return out
 }
 
-// bugsOf are those that a scenario has with its default parameters.
-func bugsOf(s *scenarios.Scenario) []listedBug {
+// bugsOf are those that a scenario has with its default parameters, or with another word for one of them.
+func bugsOf(s *scenarios.Scenario) (bugs []listedBug) {
 	values, err := s.Resolve(nil)
 	if err != nil || s.Weaker == nil {
 		return nil
 	}
-	return mapped(s.Weaker(values), func(w scenarios.Weakening) listedBug { return listedBug{w.Name, w.Shows} })
+	add := func(w scenarios.Weakening) {
+		if !slices.ContainsFunc(bugs, func(b listedBug) bool { return b.Name == w.Name }) {
+			bugs = append(bugs, listedBug{Name: w.Name, Shows: w.Shows})
+		}
+	}
+	for _, w := range s.Weaker(values) {
+		add(w)
+	}
+	for _, p := range s.Params {
+		valid, wordsOf := 0, map[string][]string{}
+		for _, word := range p.Words {
+			values, err := s.Resolve([]scenarios.Value{{Name: p.Name, Text: word}})
+			if err != nil {
+				continue
+			}
+			valid++
+			for _, w := range s.Weaker(values) {
+				add(w)
+				wordsOf[w.Name] = append(wordsOf[w.Name], word)
+			}
+		}
+		for i, b := range bugs {
+			if words := wordsOf[b.Name]; len(words) > 0 && len(words) < valid {
+				bugs[i].Needs = p.Name + "=" + strings.Join(words, " or ")
+			}
+		}
+	}
+	return bugs
 }
 
 func listParam(p scenarios.Param) listedParam {

@@ -21,7 +21,11 @@ func TestCodeOfTheCaseStudies(t *testing.T) {
 		"docs/case-studies/sharding.md":       "internal/dev/docexamples/stores_test.go",
 		"docs/case-studies/event-sourcing.md": "nodes/events/endtoend/transcript_test.go",
 	} {
-		for _, block := range regexp.MustCompile("(?s)\n```go\n(.*?)```").FindAllStringSubmatch(read(page), -1) {
+		blocks := regexp.MustCompile("(?s)\n```go\n(.*?)```").FindAllStringSubmatch(read(page), -1)
+		if len(blocks) == 0 {
+			t.Errorf("%s shows no code", page)
+		}
+		for _, block := range blocks {
 			if !strings.Contains(words(read(test)), words(block[1])) {
 				t.Errorf("%s shows code that is not in %s:\n%s", page, test, block[1])
 			}

@@ -3,6 +3,7 @@ package docexamples
 import (
 	"io/fs"
 	"os"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -34,6 +35,27 @@ func TestEveryBlockOfGoDocRuns(t *testing.T) {
 	testlevel.Costly(t)
 	for _, b := range untested(t, os.DirFS("../../..")) {
 		t.Errorf("%s shows code that no test runs; add it to an Example with an output, or to a test here:\n%s", b.file, b.code)
+	}
+}
+
+func TestCodeOfThePageOnCheckers(t *testing.T) {
+	const page, examples = "docs/reference/checkers.md", "checkerspage_test.go"
+	text, err := os.ReadFile("../../../" + page)
+	if err != nil {
+		t.Fatal(err)
+	}
+	code, err := runningCode(os.DirFS("."), []string{examples})
+	if err != nil {
+		t.Fatal(err)
+	}
+	blocks := regexp.MustCompile("(?s)\n```go\n(.*?)```").FindAllSubmatch(text, -1)
+	if len(blocks) == 0 {
+		t.Errorf("%s shows no code", page)
+	}
+	for _, b := range blocks {
+		if !strings.Contains(code, tokens(b[1])) {
+			t.Errorf("%s shows code that %s does not run:\n%s", page, examples, b[1])
+		}
 	}
 }
 

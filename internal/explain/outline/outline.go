@@ -195,7 +195,7 @@ func (b *builder) addFault(fault, record uint64, text, note string) {
 // addSummary takes over the steps of the summary. Its faults are guesses, which only count if earlier ones were not tested.
 func (b *builder) addSummary() {
 	for _, s := range b.summary.Steps[:len(b.summary.Steps)-1] {
-		if b.stall != nil && strings.HasSuffix(s.Note, " still in it") { // a second holder is not the violation
+		if b.stall != nil && strings.HasSuffix(s.Note, " not left it yet") { // a second holder is not the violation
 			s.Note = ""
 		}
 		switch r := b.trace.At(s.Record); {

@@ -333,7 +333,7 @@ var notes = []claim{
 	}),
 	says(`^never completes$`, func(o *oracle, r *sim.Record, _ []string) bool { return o.answer(r) == nil }),
 	says(`^never arrives$`, func(o *oracle, r *sim.Record, _ []string) bool { return o.dropped(r) }),
-	says(`^NODES (?:still believes? it is the|(?:is|are) still in it) ?(\w*)$`, func(o *oracle, r *sim.Record, m []string) bool {
+	says(`^NODES (?:still believes? it is the|(?:has|have) not left it yet) ?(\w*)$`, func(o *oracle, r *sim.Record, m []string) bool {
 		return all(m[1], func(node string) bool {
 			s := o.state(node, r.Seq)
 			return !s.down && (m[2] != "" && s.fields["role"] == m[2] || m[2] == "" && s.fields["section"] == o.state(r.Node.String(), r.Seq).fields["section"])
