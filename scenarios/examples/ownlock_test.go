@@ -66,24 +66,20 @@ type lockClient struct {
 }
 
 func (c *lockClient) Acquire() (uint64, bool) {
-	ok := c.lease(acquire{})
+	ok := c.call(acquire{}, leaseTime*9/10)
 	return c.token, ok
 }
 
-func (c *lockClient) Renew() bool { return c.lease(renew{c.token}) }
-func (c *lockClient) Valid() bool { return c.p.Elapsed() < c.until }
+func (c *lockClient) Renew() bool   { return c.call(renew{c.token}, leaseTime*9/10) }
+func (c *lockClient) Release() bool { return c.call(release{c.token}, 0) }
+func (c *lockClient) Valid() bool   { return c.p.Elapsed() < c.until }
 
-func (c *lockClient) Release() bool {
-	c.until = 0
-	reply, ok := sim.Call[lockAnswer](c.p, sim.Server(1), release{c.token}, leaseTime/2)
-	return ok && reply.OK
-}
-
-func (c *lockClient) lease(request sim.Message) bool {
-	sent := c.p.Elapsed()
+func (c *lockClient) call(request sim.Message, validFor time.Duration) bool {
+	until := c.p.Elapsed() + validFor
+	c.until = min(c.until, until) // a release ends the lease at once, even if its reply is lost
 	reply, ok := sim.Call[lockAnswer](c.p, sim.Server(1), request, leaseTime/2)
 	if ok && reply.OK {
-		c.token, c.until = reply.Token, sent+leaseTime*9/10
+		c.token, c.until = reply.Token, until
 	}
 	return ok && reply.OK
 }

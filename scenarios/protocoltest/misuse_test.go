@@ -103,7 +103,7 @@ func (*neverValid) Valid() bool { return false }
 
 type noTokens struct{ lockClient }
 
-func (c *noTokens) Acquire() (uint64, bool) { return 0, c.lease(acquire{}) }
+func (c *noTokens) Acquire() (uint64, bool) { return 0, c.call(acquire{}, leaseTime*9/10) }
 
 func TestIncompleteLockClientFails(t *testing.T) {
 	l := myLock

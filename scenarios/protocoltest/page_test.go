@@ -24,8 +24,7 @@ func TestPageShowsWholeShortAdapters(t *testing.T) {
 	}
 	code += shownWhole(t, page, "store_adapter_test.go", 40)
 	code += shownWhole(t, page, "set_adapter_test.go", 20)
-	code += shownWhole(t, page, "lock_adapter_test.go", 45)
-	for _, name := range []string{"raft", "commit"} {
+	for _, name := range []string{"raft", "commit", "lock"} {
 		code += shownWhole(t, page, name+"_adapter_test.go", 40)
 	}
 	for _, name := range []string{"raft", "commit"} {
