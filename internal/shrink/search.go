@@ -157,7 +157,7 @@ func DefaultBudget(costly bool) uint64 {
 	return 10_000_000
 }
 
-// thorough is the search for a failure whose runs are cheap. reduce.Minimize grows a new plan for one that stays large.
+// thorough is the search for a failure whose runs are cheap. Package reduce grows a new plan for one that stays large.
 func (s *searcher) thorough() {
 	if !s.within(opening, s.reduce) || !s.small(&s.best) {
 		s.within(s.share(60), s.leap)

@@ -8,7 +8,7 @@
 // one did, and within the first run's Bounds; if the property had to hold in the first run, it has to
 // with the small plan's parameters; and the same run gives the same plan, unless the search was stopped.
 //
-// [Minimize] is what go test and simctl use. [Reduce] only removes what it can from the given plan, with the same guarantees.
+// [Minimize] is what go test and simctl use. [Reduce] begins by removing faults and pins no schedule, with the same guarantees.
 //
 // # Design
 //

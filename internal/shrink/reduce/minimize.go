@@ -248,7 +248,7 @@ func (m *minimizer) refine(budget uint64) {
 func (m *minimizer) reduced(from *failure) *failure {
 	o := m.o
 	o.Better = nil
-	small, err := Reduce(m.Subject, from.run, m.property, o)
+	small, err := removeOnly(m.Subject, from.run, m.property, o)
 	if err != nil {
 		return nil
 	}

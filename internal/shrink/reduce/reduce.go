@@ -30,8 +30,30 @@ type Options = shrink.SearchOptions
 // ErrHangs is returned for runs in which a handler or a checker hangs: each candidate would keep a processor busy for good.
 var ErrHangs = errors.New("a run that hangs cannot be shrunk: each attempt would hang too")
 
-// Reduce looks for a small plan that violates a property as a finished run did.
+// Reduce looks for a small plan that violates a property as a finished run did. It removes what it can, and grows a new
+// plan if a run of handlers then is still large. Unlike [Minimize], it pins no schedule.
 func Reduce(s Subject, failing *run.Result, property string, o Options) (shrink.Found, error) {
+	left, err := removeOnly(s, failing, property, o)
+	if err != nil || failing.Guests.Any() || left.Small() || left.CutShort || o.KeepClients {
+		return left, err
+	}
+	r, err := s.Run(failing.Plan, run.Options{Records: true})
+	if err != nil || found(r, property) == nil {
+		return left, err
+	}
+	o.Budget = left.Budget
+	m := &minimizer{judge: newJudge(s, failing, property), o: o, patient: true}
+	m.rule = m.quotaRule(r)
+	grown, err := newSimplifier(m, r).simplify()
+	if err != nil || !grown.Small() {
+		return left, nil
+	}
+	grown.Before, grown.Runs = left.Before, left.Runs+grown.Runs
+	return grown, nil
+}
+
+// removeOnly only takes faults, operations and time out of a plan.
+func removeOnly(s Subject, failing *run.Result, property string, o Options) (shrink.Found, error) {
 	f := found(failing, property)
 	killed := f != nil && f.Evidence.Limit > 0 && failing.Guests.Sockets()
 	if property == run.HangProperty && !killed {
