@@ -25,13 +25,13 @@ func TestSweepServicesOfTheManualAreExplained(t *testing.T) {
 		}
 		contains(t, found, append(want, "Shrunk to ")...)
 	}
-	explains("Payments", 2, "bank logs: charged order", "audit effects(charge) lists")
+	explains("Payments", 6, "bank logs: charged order", "audit effects(charge) lists")
 	if testlevel.Pick(t, true, true, false) {
 		return
 	}
 	app.mustRun(t, "sed -i 's/Key: rand.Text()/Key: order/; /crypto.rand/d' payments.go") // as the manual does, or that bug comes first
 	explains("Shipments", 4, "audit effects(shipment) does not list")
-	explains("Locks", 43, "files logs: stored")
+	explains("Locks", 403, "files logs: stored")
 	app.mustRun(t, "sed -i 's/token > 0 {/false {/' locks.go") // the server forgets its leases in a restart
 	explains("Exclusion", 2, "try(report) = granted (via locks, c")
 }
