@@ -31,7 +31,8 @@ type Options = shrink.SearchOptions
 var ErrHangs = errors.New("a run that hangs cannot be shrunk: each attempt would hang too")
 
 // Reduce looks for a small plan that violates a property as a finished run did. It removes what it can, and grows a new
-// plan if a run of handlers then is still large. Unlike [Minimize], it pins no schedule.
+// plan if a run of handlers then is still large. Growing has a budget of its own, of up to a few times Options.Budget.
+// Unlike [Minimize], it pins no schedule.
 func Reduce(s Subject, failing *run.Result, property string, o Options) (shrink.Found, error) {
 	left, err := removeOnly(s, failing, property, o)
 	if err != nil || failing.Guests.Any() || left.Small() || left.CutShort || o.KeepClients {
@@ -39,20 +40,22 @@ func Reduce(s Subject, failing *run.Result, property string, o Options) (shrink.
 	}
 	r, err := s.Run(failing.Plan, run.Options{Records: true})
 	if err != nil || found(r, property) == nil {
-		return left, err
+		return left, nil // that plan is confirmed
 	}
 	o.Budget = left.Budget
 	m := &minimizer{judge: newJudge(s, failing, property), o: o, patient: true}
 	m.rule = m.quotaRule(r)
 	grown, err := newSimplifier(m, r).simplify()
-	if err != nil || !grown.Small() {
-		return left, nil
+	before, runs := left.Before, left.Runs+grown.Runs+m.runs
+	if err == nil && grown.Small() {
+		left = grown
 	}
-	grown.Before, grown.Runs = left.Before, left.Runs+grown.Runs
-	return grown, nil
+	left.Before, left.Runs, left.Stopped = before, runs, m.stopped()
+	left.CutShort = left.CutShort || left.Stopped
+	return left, nil
 }
 
-// removeOnly only takes faults, operations and time out of a plan.
+// removeOnly takes faults, operations and time out of a plan.
 func removeOnly(s Subject, failing *run.Result, property string, o Options) (shrink.Found, error) {
 	f := found(failing, property)
 	killed := f != nil && f.Evidence.Limit > 0 && failing.Guests.Sockets()
