@@ -99,7 +99,8 @@ func (j *judge) run(plan faults.Plan, ask shrink.Ask) (seen shrink.Seen, fails b
 	j.result(plan, o, func(r *run.Result) {
 		seen.Took, seen.Costly, seen.Open = r.Work(), r.Guests.Any(), open(r, j.property)
 		f := found(r, j.property)
-		if fails = f != nil && j.same(r, f); fails {
+		fails = f != nil && j.same(r, f)
+		if fails {
 			j.before(r, f, &seen)
 			stalled, fakable = f.Verdict == checker.Stalled, len(plan.Quotas) > 0 && expectsAllWork(r, f)
 			if r.Guests.Sockets() {
