@@ -7,7 +7,7 @@ const (
 	Module = "distsim"
 
 	// Version is the release that these sources are, or will be. The changelog begins with it.
-	Version = "0.11.0"
+	Version = "0.12.0"
 
 	// Prefix begins the import path of each package, and the full name of each function.
 	Prefix = Module + "/"
