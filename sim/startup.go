@@ -49,6 +49,13 @@ func (s internals) StartServer(id uint32) {
 	}
 }
 
+func (s internals) DropInvariants() {
+	s.w.cfg.Invariants = nil
+	s.w.sortInvariants()
+}
+
+func (s internals) Constructor(id uint32) *func() Node { return &s.w.machine(NodeID(id)).build }
+
 func (s internals) Name(id uint32, name string) { s.w.setName(NodeID(id), name) }
 
 func (s internals) SyncDisks() {

@@ -103,9 +103,8 @@ var Kinds = []Kind{
 	{UnsoundModel, Mistake, Seen, "a model changes or shares its states, is not deterministic, or accepts a real answer as unknown"},
 	{SharedMemory, Mistake, Seen, "nodes, boots or runs share memory that changes"},
 	{SharedMessage, Mistake, Seen, "a node changes memory that another one has from a message"},
-	{RealWorld, Mistake, Certain, "the code of a node uses the real clock, files, network, randomness or goroutines"},
-	{OuterVariable, Mistake, Certain, "the code of a server changes a variable outside the node"},
-	{LostChange, Mistake, Certain, "a method of a node changes a copy of its receiver"},
+	{RealWorld, Mistake, Certain, "what a node does depends on the real clock, files, network, randomness or goroutines"},
+	{OuterVariable, Mistake, Certain, "what a server does depends on state that it keeps outside the node"},
 	{BadRecording, Mistake, Certain, "the liveness probe records a success without any reply, or a guest records operations or assertions in a way that hides them or leaks a secret"},
 	{EarlyExit, Mistake, Seen, "without any fault, a server exits with 0, or a client returns before its work is done"},
 	{LoopbackOnly, Mistake, Seen, "without any fault, a node calls a server that listens only on localhost"},
@@ -116,6 +115,7 @@ var Kinds = []Kind{
 	{BusyLoop, Bug, Certain, "a guest polls for a second without waiting, or spins after a signal to stop"},
 	{Unwritten, Bug, Certain, "in a file for `simctl check`, a transaction reads a value of a register that none has written"},
 
+	{LostChange, Scope, Certain, "a method of a node changes a copy of its receiver"},
 	{Note, Scope, Certain, "a limit of distsim, or the result of an experiment that the test has not asked for"},
 }
 
@@ -145,7 +145,7 @@ func (a Accepted) With(more ...string) Accepted {
 func (a Accepted) Check() error {
 	var names []string
 	for _, k := range Kinds {
-		if k.Class != Scope {
+		if k.Name != Note {
 			names = append(names, string(k.Name))
 		}
 	}

@@ -50,6 +50,12 @@ type World[Node any] interface {
 	// Name has reports show a server or a client by a name, which need not be a host name.
 	Name(id uint32, name string)
 
+	// DropInvariants removes those that have been added so far.
+	DropInvariants()
+
+	// Constructor is the variable with the function that builds a node at its next boot.
+	Constructor(id uint32) *func() Node
+
 	// Expire makes a timer due now. The index is that in sim.World.Timers.
 	Expire(id uint32, timer int)
 

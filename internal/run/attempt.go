@@ -89,6 +89,7 @@ type attempt struct {
 
 	restOfChaos func() bool // runs for the time that Plan.MaxChaos has taken from the fault phase; nil: it has taken none
 
+	waited   bool // see twistedRun
 	complete bool // all phases have come to their end
 	broken   bool // a checker has found a violation, whether or not it matters
 }
@@ -152,6 +153,9 @@ func (t *attempt) execute() error {
 		return err
 	}
 	pulse.enter(running)
+	if t.opt.scrutiny.twist != untwisted {
+		return t.runTwisted()
+	}
 	if t.cut == nil || t.cut.whole || t.cut.events > 0 {
 		t.world.Guard(t.phases)
 	}
@@ -249,6 +253,9 @@ func (t *attempt) build() error {
 	w.Internals().State().Rules, t.facts().Settings = t.settings.Rules, t.settings
 	w.Internals().State().NoTexts = t.opt.Shortcuts.NoTexts && !t.settings.KeepsRecords
 	t.system.Build(t.setup)
+	if t.opt.scrutiny.twist != untwisted {
+		w.Internals().DropInvariants() // they may read what a twist takes away from the test
+	}
 	t.guard.property, t.guard.records = cmp.Or(t.guard.property, t.opt.Property, t.opt.Shortcuts.Until), t.opt.MaxRecords
 	if t.cut != nil && !t.cut.whole {
 		w.Internals().StopAfter(t.cut.events)

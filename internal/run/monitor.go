@@ -30,6 +30,7 @@ type monitor struct {
 type scrutiny struct {
 	depth   mistakes.Depth
 	earlier *Result // another run, whose nodes may share memory with this one's
+	twist   twist   // of a run that tests a suspicion
 }
 
 func (t *attempt) beginMonitor() {

@@ -14,7 +14,7 @@ func (r *Result) Lookahead() *lookahead.Record { return &lookahead.Record{Looks:
 // recorded ones can name the record that differs. Extra time in which late work did not end is no part
 // of a trace, and is left out.
 func Repeat(first *Result, again func(Options) (*Result, error)) (*Result, sim.Divergence, error) {
-	recording := Options{Records: true, Repeats: first.Lookahead(), scrutiny: scrutiny{mistakes.Memory, first}}
+	recording := Options{Records: true, Repeats: first.Lookahead(), scrutiny: scrutiny{depth: mistakes.Memory, earlier: first}}
 	recording.Shortcuts.Uncached = true
 	second, err := again(recording)
 	if err != nil {

@@ -45,6 +45,7 @@ type Result struct {
 
 	Facts
 
+	request  *request // that has made it
 	mistakes mistakes.Found
 	checkers checkers
 }
@@ -173,7 +174,7 @@ func (t *attempt) sumUp() *Result {
 	r.Limited = t.guard.limited
 	r.checkers.judge, r.checkers.hasCheck = t.setup.Judge, t.setup.Check != nil
 	r.EndedEarly = !t.complete && len(w.Violations()) > 0
-	r.looks, r.mistakes = t.overtime.looks, t.monitor.watch.Found
+	r.request, r.looks, r.mistakes = new(t.request), t.overtime.looks, t.monitor.watch.Found
 	r.OutsideModel = t.outsideModel()
 	r.Bounds.Script = r.Bounds.Script || settings.Of(w).TooManyDown != nil
 	r.Findings = nil

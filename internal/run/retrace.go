@@ -70,7 +70,7 @@ func Retrace(first *Result, again func(Options) (*Result, error), closely bool) 
 	}
 	u, err := compareRuns(first, second, again, closely)
 	if u != nil {
-		u.doubts = strings.Join(second.mistakes.Doubts.Strings(), "\n  ")
+		u.doubts = strings.Join(Suspected(second).Strings(), "\n  ")
 		u.libraries = LibraryHint(second)
 	}
 	return u, err

@@ -26,6 +26,7 @@ func (t *attempt) raiseDoubts(r *Result) {
 	c.Accepted = t.system.Accept.With(t.opt.Accept...)
 	all := slices.Clone(c.Doubts)
 	all.Add(slices.Concat(t.system.Doubts, t.monitor.watch.Doubts, t.facts().Doubts, r.doubts, t.doubtsOfGuests(c))...)
+	all.Add(r.notesOnSource()...)
 	if t.system.Own {
 		all.Add(t.unexercised(r)...)
 	}

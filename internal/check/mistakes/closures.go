@@ -6,7 +6,6 @@ import (
 	"unsafe"
 
 	"distsim/internal/check/mistakes/source"
-	"distsim/internal/doubt"
 	"distsim/sim"
 )
 
@@ -16,7 +15,7 @@ type boot struct {
 	incarnation int
 }
 
-var closureDoubts sync.Map // doubt.List, by the address of the code
+var closureSuspicions sync.Map // []source.Suspicion, by the address of the code
 
 // noteClosures looks for a closure with state that two boots of servers have got. Reflection cannot read what a
 // closure has captured, so its address shows that it is shared, and its source that it changes.
@@ -41,14 +40,11 @@ func (w *Watch) noteClosures(id sim.NodeID, node any) {
 }
 
 func (w *Watch) checkClosure(code uintptr) {
-	known, ok := closureDoubts.Load(code)
+	known, ok := closureSuspicions.Load(code)
 	if !ok {
-		known, _ = closureDoubts.LoadOrStore(code, source.SharedClosure(code))
+		known, _ = closureSuspicions.LoadOrStore(code, source.SharedClosure(code))
 	}
-	for _, d := range known.(doubt.List) {
-		d.Name = doubt.SharedMemory // only some runs are watched for it
-		w.Doubts.Add(d)
-	}
+	w.suspect(known.([]source.Suspicion))
 }
 
 // appendFuncs adds the functions in a value and in its fields. Like appendRoots, it follows no pointers.

@@ -48,8 +48,16 @@ func (w *Watch) readCode(node any, build func() sim.Node, server bool) (goroutin
 	w.goroutines = w.goroutines || report.Goroutines
 	w.ClientAsserts = w.ClientAsserts || report.Asserts && !server
 	w.locks = w.locks || report.Locks
-	w.Doubts.Add(report.Doubts...)
+	w.suspect(report.Suspicions)
 	return report.Goroutines
+}
+
+func (w *Watch) suspect(more []source.Suspicion) {
+	for _, s := range more {
+		if !slices.Contains(w.Suspicions, s) {
+			w.Suspicions = append(w.Suspicions, s)
+		}
+	}
 }
 
 // LibraryCalls lists where the libraries of the nodes may use the real clock or global randomness. It is slow.

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"log/slog"
 	"regexp"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -38,8 +39,9 @@ func mustRun(t *testing.T, build func(*sim.World)) *run.Result {
 	return r
 }
 
+// doubtsOf includes the suspicions that no experiment has confirmed.
 func doubtsOf(r *run.Result) (text string) {
-	for _, d := range r.Coverage.Doubts {
+	for _, d := range slices.Concat(r.Coverage.Doubts, run.Suspected(r)) {
 		text += d.String() + "\n"
 	}
 	return text

@@ -44,8 +44,10 @@ func DepthOf(seed uint64) Depth {
 
 // Found is what a Watch has seen.
 type Found struct {
-	Doubts doubt.List
-	Frozen string // the proof that a message was changed; "" if there is none
+	Suspicions []source.Suspicion // that only the source raises
+
+	Doubts doubt.List // that the run has shown
+	Frozen string     // the proof that a message was changed; "" if there is none
 
 	ClientAsserts bool // the code of some client checks its own results
 

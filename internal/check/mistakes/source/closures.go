@@ -3,25 +3,24 @@ package source
 import (
 	"go/ast"
 	"runtime"
-
-	"distsim/internal/doubt"
+	"slices"
 )
 
-// SharedClosure returns the doubt about a function value that several boots of servers hold, if it keeps state in a
+// SharedClosure returns the suspicions about a function value that several boots of servers hold, if it keeps state in a
 // variable that it has captured, or in the receiver to which it is bound. Otherwise it returns none.
-func SharedClosure(code uintptr) doubt.List {
-	s := &scan{module: mainModule(), seen: map[ast.Node]bool{}, raised: map[kind]bool{}}
+func SharedClosure(code uintptr) []Suspicion {
+	s := &scan{module: mainModule(), seen: map[ast.Node]bool{}}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.reachFunc(runtime.FuncForPC(code))
 	for _, fn := range s.queue {
 		for _, name := range s.captured(fn) {
 			if s.accessIn(fn, name, false, mostCalls).keepsState() {
-				s.found(outerVariable, fn.file, fn.node, "keeps state in the captured variable "+name.Name)
+				s.found(sharedClosure, fn.file, fn.node, "keeps state in the captured variable "+name.Name)
 			}
 		}
 	}
-	return s.Doubts.Only(func(d doubt.Doubt) bool { return d.Name == doubt.OuterVariable })
+	return slices.DeleteFunc(s.Suspicions, func(x Suspicion) bool { return x.kind != sharedClosure })
 }
 
 // captured lists the declarations of the variables that a function value holds, without those that Scan knows to be outer.

@@ -7,21 +7,49 @@ import (
 	"distsim/internal/doubt"
 )
 
-// A kind of mistake has a name, a consequence and a remedy.
+// A Suspicion is a line that would be a mistake, if it ran and if the node's behavior depended on it.
+type Suspicion struct {
+	kind
+	What string // with its place
+}
+
+// Doubt is the suspicion with its consequence and its remedy.
+func (s Suspicion) Doubt() doubt.Doubt {
+	return doubt.New(s.Name, s.remedy, "%s: %s", s.What, s.consequence)
+}
+
+// IsLike reports whether two suspicions differ only in their places.
+func (s Suspicion) IsLike(other Suspicion) bool { return s.kind == other.kind }
+
+// An Input is something outside the simulation on which a node may depend.
+type Input int
+
+// The inputs.
+const (
+	NoInput Input = iota
+	Chance        // global randomness, or Go's scheduler
+	Clock         // the real one
+	Wait          // likewise, if the node waits for it
+	State         // that outlives the node, or that other nodes see
+)
+
+// A kind of mistake has the name of its doubt, a consequence and a remedy.
 type kind struct {
-	name                doubt.Name
+	Name                doubt.Name
+	Input               Input
 	consequence, remedy string
 }
 
 var (
-	realClock     = kind{doubt.RealWorld, "the real clock ignores simulated time and skew", "use env.Now or env.Elapsed"}
-	realWait      = kind{doubt.RealWorld, "no simulated time passes in a real wait", "use env.Arm, or p.Sleep in a Proc"}
-	realFile      = kind{doubt.RealWorld, "real files lose nothing in a simulated crash", "use env.File"}
-	realNetwork   = kind{doubt.RealWorld, "faults do not reach the real network", "use env.Send"}
-	realRandom    = kind{doubt.RealWorld, "the seed does not decide its result", "use env.Intn or env.Duration"}
-	goroutine     = kind{doubt.RealWorld, "the seed does not decide when that runs", "do the work in the step, or later with env.Arm"}
-	outerVariable = kind{doubt.OuterVariable, "that survives crashes, and all nodes share it", "keep state in the node's fields, and save it with env.File"}
-	valueReceiver = kind{doubt.LostChange, "the change is lost when the method returns", "use a pointer receiver"}
+	realClock     = kind{doubt.RealWorld, Clock, "the real clock ignores simulated time and skew", "use env.Now or env.Elapsed"}
+	realWait      = kind{doubt.RealWorld, Wait, "no simulated time passes in a real wait", "use env.Arm, or p.Sleep in a Proc"}
+	realFile      = kind{doubt.RealWorld, State, "real files lose nothing in a simulated crash", "use env.File"}
+	realNetwork   = kind{doubt.RealWorld, State, "faults do not reach the real network", "use env.Send"}
+	realRandom    = kind{doubt.RealWorld, Chance, "the seed does not decide its result", "use env.Intn or env.Duration"}
+	goroutine     = kind{doubt.RealWorld, Chance, "the seed does not decide when that runs", "do the work in the step, or later with env.Arm"}
+	outerVariable = kind{doubt.OuterVariable, State, "that survives crashes, and all nodes share it", "keep state in the node's fields, and save it with env.File"}
+	sharedClosure = kind{doubt.SharedMemory, State, outerVariable.consequence, outerVariable.remedy}
+	valueReceiver = kind{doubt.LostChange, NoInput, "the change is lost when the method returns", "use a pointer receiver"}
 )
 
 var realFunctions = []struct {

@@ -1,6 +1,7 @@
 // Package source finds the lines of a node's code that bypass the simulation. It parses the module in which the process
 // was started, without type checking, so that a look takes about a millisecond. What it finds may never run, and it
-// misses code behind function values that it was not given. Without sources it finds nothing.
+// misses code behind function values that it was not given. Without sources it finds nothing. So its findings are only
+// suspicions: package run confirms them with experiments.
 package source
 
 import (

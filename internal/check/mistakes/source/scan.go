@@ -8,8 +8,6 @@ import (
 	"runtime"
 	"slices"
 	"strings"
-
-	"distsim/internal/doubt"
 )
 
 // A Root is a named type or a function that a node holds.
@@ -20,10 +18,10 @@ type Root struct {
 
 // A Report is what the code of a node does.
 type Report struct {
-	Doubts     doubt.List // at most one of a kind, with its place
-	Goroutines bool       // it may start some
-	Asserts    bool       // it may fail its test, or report a violation
-	Locks      bool       // it takes a lock outside its fields, or uses atomics, so other goroutines may be changing its memory
+	Suspicions []Suspicion // the nearest to Step first
+	Goroutines bool        // it may start some
+	Asserts    bool        // it may fail its test, or report a violation
+	Locks      bool        // it takes a lock outside its fields, or uses atomics, so other goroutines may be changing its memory
 
 	roots       []Root
 	constructor uintptr
@@ -38,7 +36,6 @@ type scan struct {
 	seen      map[ast.Node]bool
 	types     []decl
 	selectors []string
-	raised    map[kind]bool
 
 	libraryCalls []string
 
@@ -58,7 +55,7 @@ func Scan(roots []Root, constructor uintptr, server bool) Report {
 
 func (m *module) scan(roots []Root, constructor uintptr, server bool) *scan {
 	s := &scan{module: m, Report: Report{roots: slices.Clone(roots), constructor: constructor}, selectors: []string{"Step"}, seen: map[ast.Node]bool{},
-		raised: map[kind]bool{}, targets: map[*ast.Ident]bool{}, read: map[variable]bool{}}
+		targets: map[*ast.Ident]bool{}, read: map[variable]bool{}}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, r := range roots {
@@ -274,7 +271,7 @@ func mentions(code ast.Node, names ...string) bool {
 	return false
 }
 
-// found raises a doubt about a line, unless a comment allows it.
+// found raises a suspicion about a line, unless a comment allows it.
 func (s *scan) found(k kind, f *file, n ast.Node, does string) {
 	line := s.fset.Position(n.Pos()).Line
 	if f.allowed[line] || s.constructs && (k == realClock || k == realWait) {
@@ -285,8 +282,7 @@ func (s *scan) found(k kind, f *file, n ast.Node, does string) {
 }
 
 func (s *scan) raise(k kind, what string) {
-	if !s.raised[k] {
-		s.raised[k] = true
-		s.Doubts.Add(doubt.New(k.name, k.remedy, "%s: %s", what, k.consequence))
+	if x := (Suspicion{k, what}); !slices.Contains(s.Suspicions, x) {
+		s.Suspicions = append(s.Suspicions, x)
 	}
 }

@@ -50,6 +50,18 @@ func (s *scan) noteWrites(f *file, n ast.Node) {
 			s.noteWrite(v, decl{n, f})
 		}
 	}
+	if ret, ok := n.(*ast.ReturnStmt); ok && !s.constructs {
+		s.noteReturn(f, ret)
+	}
+}
+
+// noteReturn takes an accessor for a write, since the scan cannot follow what the caller does with its result.
+func (s *scan) noteReturn(f *file, ret *ast.ReturnStmt) {
+	for _, result := range ret.Results {
+		if v, ok := f.outerVariable(result); ok && !mentions(v.node, "errors", "Errorf") {
+			s.writes = append(s.writes, write{v, decl{ret, f}})
+		}
+	}
 }
 
 func (s *scan) noteWrite(v variable, at decl) {
@@ -65,8 +77,10 @@ func (s *scan) noteWrite(v variable, at decl) {
 
 // checkVariables leaves out those that nodes only write, such as a test's counters.
 func (s *scan) checkVariables() {
+	named := map[variable]bool{}
 	for _, w := range s.writes {
-		if s.read[w.variable] {
+		if s.read[w.variable] && !named[w.variable] {
+			named[w.variable] = true
 			s.found(outerVariable, w.at.file, w.at.node, "keeps state in the outer variable "+w.name)
 		}
 	}

@@ -1,0 +1,123 @@
+package run
+
+import (
+	"slices"
+
+	"distsim/internal/check/mistakes/source"
+	"distsim/internal/doubt"
+	"distsim/internal/text/english"
+	"distsim/sim"
+)
+
+// A scan of the source suspects that nodes depend on something outside the simulation, but such a line may be dead or
+// harmless. So a passing plan runs twice more, with a difference in only that input. A suspicion becomes a doubt if the
+// traces differ.
+
+// An experiment tests the suspicions about some inputs.
+type experiment struct {
+	inputs           []source.Input
+	control, variant twist
+	evidence         string // what a difference shows
+}
+
+var experiments = []experiment{
+	{[]source.Input{source.Chance}, unchanged, unchanged, "two runs of one plan differ"},
+	{[]source.Input{source.Clock, source.Wait}, stoppedClock, followingClock, "the run changes if the real clock keeps pace with simulated time"},
+	{[]source.Input{source.State}, oneBuild, freshBuilds, "the run changes if the test builds its world again for each boot"},
+}
+
+// testSuspicions returns the doubt that the first telling experiment confirms, if any.
+func (r *Result) testSuspicions() doubt.List {
+	if r.Guests.Any() {
+		return nil
+	}
+	for _, x := range experiments {
+		suspects := slices.DeleteFunc(slices.Clone(r.mistakes.Suspicions), func(s source.Suspicion) bool { return !slices.Contains(x.inputs, s.Input) })
+		isAccepted := func(s source.Suspicion) bool { return r.Coverage.Accepted.Has(s.Name) }
+		if len(suspects) == 0 || slices.ContainsFunc(suspects, isAccepted) { // an accepted one would explain any difference
+			continue
+		}
+		control := r.twisted(x.control, false)
+		if i := slices.IndexFunc(suspects, func(s source.Suspicion) bool { return s.Input == source.Wait }); i >= 0 && control.waited {
+			return doubt.List{confirmed(suspects[i:i+1], "a step has waited for the real clock")}
+		}
+		if control.ended && r.differs(x, control) {
+			return doubt.List{confirmed(suspects, x.evidence)}
+		}
+	}
+	return nil
+}
+
+// differs reports whether the variant of an experiment takes another course than its control.
+func (r *Result) differs(x experiment, control twistedRun) bool {
+	variant := r.twisted(x.variant, false)
+	if variant.ended && variant.trace.Hash == control.trace.Hash {
+		return false
+	}
+	if x.variant != freshBuilds {
+		return true
+	}
+	a, b := r.twisted(x.control, true), r.twisted(x.variant, true)
+	return a.ended && b.ended && !firstToDiffer(a.trace, b.trace).IsClient() // clients may keep state in the test
+}
+
+// firstToDiffer is the node of the first record that differs, apart from logs and views; 0 if there is none.
+func firstToDiffer(a, b *sim.Trace) sim.NodeID {
+	as, bs := a.Records(), b.Records()
+	for i := range min(len(as), len(bs)) {
+		x, y := &as[i], &bs[i]
+		switch {
+		case y.At < x.At:
+			return y.Node
+		case x.At != y.At || x.Kind != y.Kind || x.Node != y.Node || x.Peer != y.Peer || x.Kind != sim.KindLog && x.Text != y.Text:
+			return x.Node
+		}
+	}
+	return 0
+}
+
+// confirmed is the doubt about the first suspect. The experiment cannot tell which one is to blame, so it names the others too.
+func confirmed(suspects []source.Suspicion, evidence string) doubt.Doubt {
+	const named = 3
+	var others []string
+	for _, s := range suspects[1:] {
+		others = append(others, s.What)
+	}
+	if others == nil {
+		return suspects[0].Doubt().With("; %s", evidence)
+	}
+	return suspects[0].Doubt().With("; %s. The cause may also be that %s", evidence, english.Some(others, named))
+}
+
+// notesOnSource are the suspicions that are worth a note: all of a failed run, which they may explain, and otherwise those
+// that no experiment tests.
+func (r *Result) notesOnSource() (all doubt.List) {
+	for _, s := range firstOfEachKind(r.mistakes.Suspicions) {
+		switch d := s.Doubt(); {
+		case s.Input == source.NoInput:
+			all.Add(d)
+		case len(r.Findings) > 0 && !r.Coverage.Accepted.Has(d.Name):
+			d.Name = doubt.Note
+			all.Add(d)
+		}
+	}
+	return all
+}
+
+// Suspected lists the mistakes in a run's nodes that may explain why it does not repeat, whether or not they are confirmed.
+func Suspected(r *Result) doubt.List {
+	all := slices.Clone(r.mistakes.Doubts)
+	for _, s := range firstOfEachKind(r.mistakes.Suspicions) {
+		all.Add(s.Doubt())
+	}
+	return all
+}
+
+func firstOfEachKind(all []source.Suspicion) (first []source.Suspicion) {
+	for _, s := range all {
+		if !slices.ContainsFunc(first, s.IsLike) {
+			first = append(first, s)
+		}
+	}
+	return first
+}
