@@ -80,16 +80,3 @@ func TestRunWithoutRecords(t *testing.T) {
 		t.Errorf("got %v, want an error that says what is missing", err)
 	}
 }
-
-func TestIndex(t *testing.T) {
-	var b strings.Builder
-	err := page.Index(&b, "raft: 1 run", []page.Entry{{File: "raft-7.html", Title: "raft, seed 7", Headline: "<b>lost</b>", Detail: "k1 & k2"}})
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, want := range []string{`<a href="raft-7.html">&lt;b&gt;lost&lt;/b&gt;</a>`, "k1 &amp; k2", "sha256-"} {
-		if !strings.Contains(b.String(), want) {
-			t.Errorf("the index lacks %q:\n%s", want, b.String())
-		}
-	}
-}

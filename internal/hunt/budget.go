@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"distsim/internal/resources/cputime"
+	"distsim/internal/run"
 )
 
 // DefaultCPUTime is the budget of a standard test whose user has chosen no limit.
@@ -26,8 +27,8 @@ func LiveMeter() (time.Time, time.Duration) { return time.Now(), CPUTime() + liv
 type CPULimit struct {
 	Time time.Duration
 
-	// Default says that the user has not chosen it. The estimated work of guests then counts too, so that a fast machine
-	// runs no more seeds than it would by that estimate.
+	// Default says that the user has not chosen it. It then limits the counted work of the runs, and no clock is read, so
+	// that every machine runs the same seeds.
 	Default bool
 }
 
@@ -36,7 +37,7 @@ func DefaultCPULimit() CPULimit { return CPULimit{DefaultCPUTime, true} }
 
 func (l CPULimit) String() string {
 	if l.Default {
-		return fmt.Sprintf("the default budget of %v of CPU time", l.Time)
+		return fmt.Sprintf("the default budget, an estimated %v of CPU time", l.Time)
 	}
 	return fmt.Sprintf("the budget of %v of CPU time", l.Time)
 }
@@ -77,19 +78,13 @@ func StartBudget(read Meter, workers int) *Budget {
 	return b
 }
 
-// After is called after each seed or batch, with the estimated work of the guests so far. While required coverage is
-// awaited, only that estimate counts for a default limit, or the verdict would depend on the machine.
-func (b *Budget) After(guestWork time.Duration, awaiting bool) Ending {
+// After is called after each seed or batch, with the counted work so far.
+func (b *Budget) After(work time.Duration) Ending {
 	now, cpu := b.read()
 	b.slowest, b.Last = max(b.slowest, now.Sub(b.Last)), now
-	measured := b.Before + min(cpu-b.beganCPU, now.Sub(b.Began)*time.Duration(b.workers))
-	switch {
-	case !b.CPU.Default:
-		b.Spent = measured
-	case awaiting:
-		b.Spent = guestWork
-	default:
-		b.Spent = max(guestWork, measured)
+	b.Spent = b.Before + min(cpu-b.beganCPU, now.Sub(b.Began)*time.Duration(b.workers))
+	if b.CPU.Default {
+		b.Spent = work
 	}
 	switch {
 	case !b.Until.IsZero() && !now.Before(b.Until):
@@ -102,5 +97,26 @@ func (b *Budget) After(guestWork time.Duration, awaiting bool) Ending {
 	return GoesOn
 }
 
-// WorkTime is about the CPU time of some work of guests; see run.Facts.GuestWork.
+// misses reports whether a hunt will clearly not end by the deadline, if it has done some share of its seeds. The first seeds
+// are slower than the rest, and a machine may be busy for a while. So it waits for some evidence, and allows for the rest to
+// go twice as fast.
+func (b *Budget) misses(done float64) bool {
+	const evidence, speedUp = 10 * time.Second, 2
+	taken := b.Last.Sub(b.Began)
+	if b.Deadline.IsZero() || done <= 0 || taken < min(evidence, b.Deadline.Sub(b.Began)/10) {
+		return false
+	}
+	return float64(taken)*(1-done)/done > speedUp*float64(b.Deadline.Sub(b.Last))
+}
+
+// CountedWork is what a run takes from a default budget. The work of native programs counts half as much again, as in
+// matrix.TimeOf.
+func CountedWork(r *run.Result) uint64 {
+	if r.Guests.Native {
+		return r.Work() + r.GuestWork/2
+	}
+	return r.Work()
+}
+
+// WorkTime is about the CPU time of some counted work.
 func WorkTime(work uint64) time.Duration { return time.Duration(work) * time.Microsecond }

@@ -18,6 +18,9 @@ import (
 // PlanRoot has a folder of saved plans for each Go test of a package, and for each Compose project.
 const PlanRoot = "testdata/sim"
 
+// StartDir is the folder in which the process has started, before any test could leave it. For go test that is the package's.
+var StartDir, _ = os.Getwd()
+
 var oddInPath = lazyregexp.New(`[^A-Za-z0-9_./-]|\.\.+|^/`)
 
 // FolderOf is where a Go test keeps its plans, from the package's directory; with forward slashes.

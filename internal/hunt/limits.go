@@ -3,6 +3,8 @@ package hunt
 import (
 	"cmp"
 	"time"
+
+	"distsim/internal/plan/matrix"
 )
 
 // Limits end a hunt before its last seed. The zero value has none.
@@ -22,7 +24,9 @@ type Limits struct {
 	Prepared Spent // by the command before its seeds
 	Cost     Cost  // of the test's run without faults, if it was measured
 
-	Awaits func() bool // reports whether required coverage is still missing; may be nil
+	// Owed is how many runs a test must make to pass, unless the default budget ends it before. It is 0 if the user has set
+	// a limit of time, so that any number will do.
+	Owed uint64
 
 	began time.Time
 }
@@ -64,14 +68,51 @@ func (s *Session) Enough() bool {
 	if !l.Timeout.IsZero() {
 		b.Deadline = l.Timeout.Add(-s.spare(l.Timeout.Sub(b.Began)))
 	}
-	s.Ending = cmp.Or(s.Ending, b.After(WorkTime(s.work), l.Awaits != nil && l.Awaits()))
+	s.Ending = cmp.Or(s.Ending, b.After(WorkTime(s.work)))
+	if s.Ending == GoesOn && l.Owed > 0 && !s.failed && b.misses(s.done()) {
+		s.Ending = DeadlineNear
+	}
 	return s.Ending != GoesOn
 }
 
-// spare is the part of the time until go test's timeout that the seeds leave. A default test leaves half to the tests that
-// follow, and one with failures to their reports.
+// done is the share of the owed runs that have been made.
+func (s *Session) done() float64 {
+	share := float64(s.ran) / float64(s.Limits.Owed)
+	if cpu := s.Limits.CPU; cpu.Default {
+		return max(share, float64(WorkTime(s.work))/float64(cpu.Time))
+	}
+	return share
+}
+
+// TooSlow reports whether go test's timeout has kept the test from making the runs that it owes.
+func (s *Session) TooSlow() bool { return s.Ending == DeadlineNear && s.Limits.Owed > 0 && !s.failed }
+
+// Affordable is a number of runs that takes at most half of the time that the test had, at the pace so far.
+func (s *Session) Affordable() uint64 {
+	b := s.Budget
+	if b == nil || !b.Last.After(b.Began) {
+		return 1
+	}
+	fitting := float64(s.ran) * float64(s.Limits.Timeout.Sub(b.Began)/2) / float64(b.Last.Sub(b.Began))
+	return uint64(max(fitting, 1))
+}
+
+// BudgetIsSpent reports whether the runs that have been entered use up a default budget. Later ones then do not count, even
+// if they have ended already.
+func (s *Session) BudgetIsSpent() bool {
+	return s.Limits.CPU.Default && WorkTime(s.work) >= s.Limits.CPU.Time
+}
+
+// EndsSeed is asked between the cells of a seed, with the work of that seed so far. A default budget cuts a seed short only
+// if that alone has spent it, since other seeds may be running in parallel.
+func (s *Session) EndsSeed(work uint64) bool {
+	cpu := s.Limits.CPU
+	return cpu.Default && matrix.TimeOf(work) >= cpu.Time || s.Enough()
+}
+
+// spare is the part of the time until go test's timeout that the seeds leave. A test with failures leaves half to their reports.
 func (s *Session) spare(all time.Duration) time.Duration {
-	if s.Limits.CPU.Default || s.failed {
+	if s.failed {
 		return all / 2
 	}
 	return all / 20

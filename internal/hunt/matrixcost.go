@@ -59,7 +59,11 @@ func (c Cost) forecastMatrix(l Scope) string {
 	})
 	covered := 0
 	for ; covered < len(chosen) && (covered == 0 || left > 0); covered++ {
-		left -= c.onThisMachine(time.Duration(chosen[covered].CostNS))
+		cost := time.Duration(chosen[covered].CostNS)
+		if !l.CPU.Default { // which counts the estimate
+			cost = c.onThisMachine(cost)
+		}
+		left -= cost
 	}
 	if covered == len(chosen) && (l.Seeds == 0 || l.From+l.Seeds > c.matrix.Seeds()+1) {
 		return text + "; random seeds use the rest of " + name

@@ -22,8 +22,9 @@ type RepeatRule struct {
 	Count        uint64 // of the first seeds
 	After        uint64 // how many seeds must have run
 	AfterFailure uint64 // likewise, once one has failed; 0: none is repeated if that ends the hunt
-	GuestsOnly   bool
-	Cheapest     bool // only as far as their guests stay within a limit of work
+	AtEnd        bool   // a hunt that passes with fewer seeds than After repeats some too
+	OfHandlers   uint64 // the most that are repeated of runs without guests; 0: Count
+	Cheapest     bool   // only as far as their guests stay within a limit of work
 }
 
 // Repeats reports whether a numbered seed is one of the first.
@@ -35,7 +36,14 @@ func (s *Session) keep(r Result) {
 	if s.Drawn {
 		isFirst = s.ran <= s.Repeat.Count
 	}
-	if isFirst && r.Run != nil && (!s.Repeat.GuestsOnly || r.Run.Guests.Any()) {
+	if r.Run == nil {
+		return
+	}
+	if most := s.Repeat.OfHandlers; most > 0 && !s.Drawn && !r.Run.Guests.Any() {
+		isFirst = isFirst && s.index(r.Seed) < most
+	}
+	hasNone := s.Repeat.AtEnd && len(s.first) == 0 && !s.repeated && s.Batch == 1 // the test has skipped the first
+	if isFirst || hasNone {
 		s.first = append(s.first, r)
 	}
 }
@@ -45,6 +53,9 @@ func (s *Session) WantsRepeat() bool {
 	after := s.Repeat.After
 	if s.Stopped() || s.failed && s.Repeat.AfterFailure > 0 {
 		after = s.Repeat.AfterFailure
+	}
+	if s.ended && s.Repeat.AtEnd && !s.failed && !s.halted && !s.TooSlow() {
+		after = 1
 	}
 	return !s.repeated && after > 0 && max(s.ran, s.offered) >= after
 }

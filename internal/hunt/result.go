@@ -14,7 +14,7 @@ type Result struct {
 	Size
 	Plan     faults.Plan // that the driver has asked for
 	Run      *run.Result // is needed only if the session Repeats the seed
-	Work     uint64      // of its guests
+	Work     uint64      // see CountedWork
 	Symptoms []Symptom   // none: it has passed
 
 	OutOfBudget bool // whatever is undecided, a checker could decide with a larger budget
@@ -74,7 +74,7 @@ func (s *Session) Enter(job Job, r Result) (Standing, []Symptom) {
 	return standing, fresh
 }
 
-// Skip counts seeds that ran in another process, with the work of their guests. Their failures are entered as Further.
+// Skip counts seeds that ran in another process, with their work. Their failures are entered as Further.
 func (s *Session) Skip(seeds, work uint64) {
 	s.ran += seeds
 	s.work += work

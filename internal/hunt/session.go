@@ -49,9 +49,10 @@ type Session struct {
 	mu      sync.Mutex
 	ran     uint64 // seeds that were entered
 	offered uint64 // seeds in batches, of which the driver may leave some out
-	work    uint64 // of their guests
+	work    uint64 // of their runs; see CountedWork
 	hangs   int
 	failed  bool
+	ended   bool // no further seed will run
 	halted  bool // whatever KeepGoing says
 
 	first    []Result // that run again
@@ -140,7 +141,8 @@ func (s *Session) seedJobs(yield func(Job) bool) bool {
 			return false
 		}
 		if end == last || s.Stopped() || s.Enough() {
-			return true
+			s.ended = true
+			return !s.RepeatIsDue() || yield(Job{Kind: Repeat})
 		}
 	}
 }
@@ -181,6 +183,6 @@ func (s *Session) Stopped() bool {
 func (s *Session) End(sums *Sweep) *Sweep {
 	sums.Failed, sums.Known, sums.Plans = s.failed, s.Known.Seen(), s.Tried
 	sums.Undecided, sums.Tallies = s.Undecided, s.Known
-	sums.Drawn = s.Drawn
+	sums.Drawn, sums.TooSlow = s.Drawn, s.TooSlow()
 	return sums
 }

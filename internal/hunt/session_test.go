@@ -120,9 +120,9 @@ func TestTranscriptsOfSessions(t *testing.T) {
 	}
 }
 
-func TestOnlyWorkEndsAHuntThatAwaitsCoverage(t *testing.T) {
+func TestOnlyWorkSpendsADefaultBudget(t *testing.T) {
 	limit := CPULimit{Time: time.Second, Default: true}
-	s := Begin(Settings{Limits: Limits{CPU: limit, Meter: ticking(), Workers: 1, Awaits: func() bool { return true }}})
+	s := Begin(Settings{Limits: Limits{CPU: limit, Meter: ticking(), Workers: 1}})
 	if s.Enough() {
 		t.Error("the time of a slow machine has ended it")
 	}

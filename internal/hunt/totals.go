@@ -13,6 +13,8 @@ type Totals struct {
 	Checked    []string `json:"checked"`    // those that some run has exercised and decided
 	Work       uint64   `json:"work"`       // of the guests; see run.Facts.GuestWork
 
+	Counted uint64 `json:"counted_work,omitempty"` // see CountedWork
+
 	EndedEarly uint64 `json:"ended_early,omitempty"` // runs that a failure has ended before their checks
 
 	Servers   []string `json:"servers,omitempty"`   // by name, sorted
@@ -35,7 +37,7 @@ type Totals struct {
 
 // TotalsOf returns those of one run.
 func TotalsOf(r *run.Result) *Totals {
-	t := &Totals{Work: r.GuestWork}
+	t := &Totals{Work: r.GuestWork, Counted: CountedWork(r)}
 	for i := range r.Properties {
 		p := &r.Properties[i]
 		t.Properties = append(t.Properties, p.Name)
@@ -69,6 +71,7 @@ func (t *Totals) Add(other *Totals) {
 	t.Servers = union(t.Servers, other.Servers)
 	t.Restarted = union(t.Restarted, other.Restarted)
 	t.Work += other.Work
+	t.Counted += other.Counted
 	t.EndedEarly += other.EndedEarly
 }
 

@@ -27,6 +27,7 @@ type Sweep struct {
 	Undecided Undecideds
 
 	Stuck       bool // some seed was still running long after the time was up
+	TooSlow     bool // go test's timeout has left no time for all seeds
 	Setback     bool // the code under test has killed its workers, or differs between them
 	Interrupted bool
 	IdleShard   bool // the test has more shards than seeds, and this one has none
@@ -58,6 +59,7 @@ const (
 
 	WrongSetUp
 
+	TooSlow
 	Doubted
 	Undecided
 	PlanUndecided
@@ -116,6 +118,7 @@ func (s *Sweep) Reasons() (all []Reason) {
 		SignOfBug:        doubts.Class() == doubt.Bug,
 		NeverViolated:    s.Unseen,
 		WrongSetUp:       doubts.Class() == doubt.Mistake,
+		TooSlow:          s.TooSlow,
 		Doubted:          doubts.Class() == doubt.Inconclusive,
 		Undecided:        s.Undecided.AreTooMany(s.Ran),
 		PlanUndecided:    slices.ContainsFunc(s.Plans, SavedPlan.Undecided),

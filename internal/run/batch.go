@@ -42,7 +42,7 @@ func (t *Trial) runBatch(cells []matrix.Cell) (exited bool, err error) {
 		if b.isOver() {
 			break
 		}
-		b.stopped = b.stopped || len(todo) > 0 && t.opt.Cells.Stops()
+		b.stopped = b.stopped || len(todo) > 0 && t.opt.Cells.Stops(b.work)
 		if b.stopped && !b.owed {
 			break
 		}
@@ -111,7 +111,7 @@ func (b *cellState) repeatable() (cells []matrix.Cell) {
 // try makes one run with some cells. It returns nil if that gives no verdict.
 func (b *batchRun) try(cells []matrix.Cell, reason string, amend func(*request)) *Trial {
 	other := &Trial{request: b.request}
-	other.cells = cells
+	other.cells, other.opt.Cells = cells, b.opt.Cells.After(b.work)
 	other.opt.World, other.opt.Observer, other.opt.Break, other.opt.Repeats = nil, nil, nil, nil
 	amend(&other.request)
 	b.exited, b.err = other.run(reason)
@@ -166,7 +166,7 @@ func (b *batchRun) play(cells []matrix.Cell, reason string) (left []matrix.Cell)
 		b.failsAnyway = true
 		return nil
 	}
-	b.owed = !b.hasConfirmed(causes) && (b.stopped || b.opt.Cells.Stops())
+	b.owed = !b.hasConfirmed(causes) && (b.stopped || b.opt.Cells.Stops(b.work))
 	if b.owed {
 		b.stopped = true
 		return slices.DeleteFunc(state.without(culprits), func(c matrix.Cell) bool { return !isAmong(c, state.own(true)) })
@@ -285,7 +285,7 @@ func (b *batchRun) confirm(dense *Trial) *Trial {
 	}
 	var smallest *Trial
 	for cells := cellsOf(state.own(true)); len(suspects) > triedAlone && len(cells) > 1; cells = cellsOf(smallest.last.batch.own(true)) {
-		b.stopped = b.stopped || b.opt.Cells.Stops()
+		b.stopped = b.stopped || b.opt.Cells.Stops(b.work)
 		if b.stopped {
 			break
 		}

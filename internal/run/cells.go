@@ -103,7 +103,7 @@ func (t *attempt) planCell(afterChecks bool) (planned bool) {
 		if !afterChecks && !afterPrelude && (next.Site == nil || next.prelude || t.needsChecks()) {
 			return false
 		}
-		b.stopped = b.stopped || n > 0 && !afterPrelude && t.opt.Cells.Stops()
+		b.stopped = b.stopped || n > 0 && !afterPrelude && t.opt.Cells.Stops(t.guestWork())
 		if b.stopped {
 			return false
 		}

@@ -43,7 +43,7 @@ func (t *attempt) episodes() bool {
 
 // stopsEarly reports whether a limit ends a seed with random episodes, which has had at least one.
 func (t *attempt) stopsEarly() bool {
-	t.batch.stopped = len(t.checks.Episodes) > 0 && t.opt.Cells.Stops()
+	t.batch.stopped = len(t.checks.Episodes) > 0 && t.opt.Cells.Stops(t.guestWork())
 	return t.batch.stopped
 }
 

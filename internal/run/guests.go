@@ -55,7 +55,7 @@ func (t *attempt) addGuests(r *Result) {
 		}
 	}
 	r.Files = filesOf(machines, t.programs)
-	r.GuestWork = max(t.guard.Account().Work-guests.Spared(t.guard.Account().Shared.Work), 1)
+	r.GuestWork = max(t.guestWork(), 1)
 }
 
 // buildWith identifies this executable with some programs, however many nodes run each.
@@ -87,4 +87,9 @@ func excuseSharedVolume(findings []Finding) {
 			f.Verdict = checker.Unknown
 		}
 	}
+}
+
+// guestWork is Facts.GuestWork so far.
+func (t *attempt) guestWork() uint64 {
+	return t.guard.Account().Work - guests.Spared(t.guard.Account().Shared.Work)
 }

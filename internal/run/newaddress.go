@@ -34,7 +34,7 @@ func (b *batchRun) playMoves(cells []matrix.Cell) {
 	if len(cells) == 0 || b.isOver() || b.failsAnyway || !b.rules.Has(semantics.MovesWithoutImages) {
 		return
 	}
-	b.stopped = b.stopped || b.opt.Cells.Stops()
+	b.stopped = b.stopped || b.opt.Cells.Stops(b.work)
 	if b.stopped {
 		return
 	}

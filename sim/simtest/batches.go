@@ -25,6 +25,16 @@ func (r *runner) outlastsRapid() bool {
 	return r.order.isTimed() || standard && !chosen && r.order.to > rapidChecks
 }
 
+// checksOfRapid is the number of checks that one call of rapid.Check makes, unless go test's timeout comes near.
+func checksOfRapid() uint64 {
+	const shortShare = 5
+	checks := rapidFlag[int]("checks")
+	if testing.Short() {
+		checks /= shortShare
+	}
+	return uint64(max(checks, 0))
+}
+
 // batches makes one search of many calls of rapid.Check. rapid takes its number of checks and its seed only from flags,
 // which a test must not set while others run in parallel. So batches continues the sequence of -rapid.seed itself, and
 // stands in for the testing.T to correct rapid's messages.

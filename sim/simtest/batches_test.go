@@ -8,11 +8,10 @@ import (
 	"regexp"
 	"slices"
 	"testing"
-	"time"
 
 	"pgregory.net/rapid"
 
-	"distsim/internal/hunt"
+	"distsim/faults"
 	"distsim/sim"
 )
 
@@ -57,15 +56,8 @@ func init() {
 	}
 	properties["long and costly"] = func(t *testing.T) {
 		cfg := Standard()
-		cfg.Accept = ofOneRead
-		h := newSearch(t, cfg, oneRead)
-		began := time.Now().Add(-time.Hour)
-		h.meter = func() (time.Time, time.Duration) {
-			spent := time.Duration(h.started.Load()) * hunt.DefaultCPUTime / 125
-			return began.Add(spent), spent
-		}
-		plans := h.plans(t)
-		h.check(t, func(t *rapid.T) { h.tryDrawn(t, plans.Draw(t, "plan")) })
+		cfg.Faults = faults.Model{}
+		Check(t, cfg, withGuest("a"))
 	}
 }
 
@@ -80,7 +72,7 @@ func TestCheckSearchesAsLongAsRun(t *testing.T) {
 	m := defaultChecks(t)
 	for system, want := range map[string]string{
 		"long, with input": "020 plans\n", "long, own model": "in 100 plans\n",
-		"long and costly": "in 126 plans (the default budget", // the first run is free
+		"long and costly": "in 40 plans (the default budget", // each is counted as a second
 	} {
 		m.passes(t, system, "RAPID_SEED=1", want)
 	}

@@ -1,6 +1,7 @@
 package simtest
 
 import (
+	"cmp"
 	"strings"
 	"testing"
 	"time"
@@ -22,40 +23,88 @@ func ticking(wall, cpu time.Duration) hunt.Meter {
 	}
 }
 
-func TestBudgetEndsASweep(t *testing.T) {
-	const s = time.Second
-	seeds := func(n int) Config { c := Standard(); c.Seeds = n; return c }
+// sweepOn drives the hunt of a test whose seeds are each counted as 100ms, on a machine that takes some time for each. It
+// returns how many seeds have run. A zero timeout is none.
+func sweepOn(cfg Config, o order, wall, cpu, timeout time.Duration) (seeds int, s *hunt.Session) {
+	r := &runner{cfg: cfg.complete(), order: o, meter: ticking(wall, cpu)}
+	r.order.from, r.order.to = 1, cmp.Or(o.to, uint64(r.cfg.Seeds))
+	var deadline time.Time
+	if timeout > 0 {
+		deadline = midnight.Add(timeout)
+	}
+	s = hunt.Begin(hunt.Settings{From: 1, To: r.order.to, Batch: 1, Limits: r.limits(deadline)})
+	for job := range s.Jobs() {
+		s.Enter(job, hunt.Result{Work: 100_000})
+		seeds++
+	}
+	return seeds, s
+}
+
+func withSeeds(n int) Config {
+	cfg := Standard()
+	cfg.Seeds = n
+	return cfg
+}
+
+// The law: a test runs the same seeds on every machine, or does not pass.
+func TestTheMachineDecidesNoSeeds(t *testing.T) {
+	const ms = time.Millisecond
 	for name, c := range map[string]struct {
-		cfg                Config
+		cfg   Config
+		order order
+		seeds int
+	}{
+		"default":        {Standard(), order{}, 400},
+		"explicit 3,000": {withSeeds(standardSeeds), order{}, standardSeeds},
+		"Config.Seeds":   {withSeeds(500), order{}, 500},
+		"SIM_SEEDS":      {Standard(), order{chosen: true, to: 700}, 700},
+		"zero Config":    {Config{}, order{}, defaultSeeds},
+	} {
+		for _, each := range []time.Duration{20 * ms, 100 * ms, 500 * ms} {
+			needed := time.Duration(c.seeds) * each
+			for _, timeout := range []time.Duration{0, needed * 12 / 10, needed * 9 / 10, needed / 10, ms} {
+				seeds, s := sweepOn(c.cfg, c.order, each, each, timeout)
+				fits := timeout == 0 || timeout > needed
+				switch verdict := s.End(&hunt.Sweep{Ran: uint64(seeds)}).Verdict(); {
+				case fits && (seeds != c.seeds || verdict.Exit() != 0):
+					t.Errorf("%s, %v a seed, timeout %v: %d seeds and exit status %d, want a pass of %d", name, each, timeout, seeds, verdict.Exit(), c.seeds)
+				case !fits && verdict.Word() != "INCONCLUSIVE":
+					t.Errorf("%s, %v a seed, timeout %v: got exit status %d after %d seeds, want INCONCLUSIVE", name, each, timeout, verdict.Exit(), seeds)
+				}
+			}
+		}
+	}
+}
+
+func TestASlowTestGivesUpEarlyAndNamesSeedsThatFit(t *testing.T) {
+	const timeout = 10 * time.Minute
+	seeds, s := sweepOn(withSeeds(standardSeeds), order{}, time.Second, time.Second, timeout)
+	if !s.TooSlow() || seeds > 15 {
+		t.Errorf("too slow: %t after %d seeds of a second, want that after about 10", s.TooSlow(), seeds)
+	}
+	advised := int(s.Affordable())
+	if seeds, s = sweepOn(withSeeds(advised), order{}, time.Second, time.Second, timeout); s.TooSlow() || seeds < 250 {
+		t.Errorf("with the advised %d seeds: ran %d, too slow: %t", advised, seeds, s.TooSlow())
+	}
+}
+
+func TestALimitOfTheUserEndsASweep(t *testing.T) {
+	const s = time.Second
+	for name, c := range map[string]struct {
 		order              order
 		wall, cpu, timeout time.Duration
-		batches            int
+		seeds              int
 		why                hunt.Ending
 	}{
-		"default":                   {Standard(), order{}, s, s, 0, 40, hunt.BudgetSpent},
-		"on a busy machine":         {Standard(), order{}, 4 * s, s, 0, 40, hunt.BudgetSpent},
-		"beside other tests":        {Standard(), order{}, s, 4 * s, 0, 40, hunt.BudgetSpent},
-		"halfway to the timeout":    {Standard(), order{}, s, s, 21 * s, 9, hunt.DeadlineNear},
-		"Config.Seeds":              {seeds(5000), order{}, s, s, 0, 1000, hunt.GoesOn},
-		"SIM_SEEDS":                 {Standard(), order{chosen: true}, s, s, 0, 1000, hunt.GoesOn},
-		"SIM_SEEDS and a timeout":   {Standard(), order{chosen: true}, s, s, 101 * s, 94, hunt.DeadlineNear},
-		"SIM_TIME":                  {Standard(), order{keepOn: 90 * s}, s, s, 0, 89, hunt.TimeIsUp},
-		"SIM_CPU_TIME":              {Standard(), order{cpuTime: 70 * s}, 4 * s, s, 0, 70, hunt.BudgetSpent},
-		"SIM_CPU_TIME and SIM_TIME": {Config{}, order{cpuTime: 7 * s, keepOn: 90 * s}, s, s, 0, 7, hunt.BudgetSpent},
-		"a model of the test's own": {Config{Seeds: standardSeeds}, order{}, s, s, 0, 1000, hunt.GoesOn},
+		"SIM_TIME":                  {order{keepOn: 90 * s}, s, s, 0, 89, hunt.TimeIsUp},
+		"SIM_TIME and a timeout":    {order{keepOn: 900 * s}, s, s, 101 * s, 94, hunt.DeadlineNear},
+		"SIM_CPU_TIME":              {order{cpuTime: 70 * s}, 4 * s, s, 0, 70, hunt.BudgetSpent},
+		"beside other tests":        {order{cpuTime: 70 * s}, s, 4 * s, 0, 70, hunt.BudgetSpent},
+		"SIM_CPU_TIME and SIM_TIME": {order{cpuTime: 7 * s, keepOn: 90 * s}, s, s, 0, 7, hunt.BudgetSpent},
 	} {
-		r := &runner{cfg: c.cfg.complete(), order: c.order, meter: ticking(c.wall, c.cpu)}
-		var deadline time.Time
-		if c.timeout > 0 {
-			deadline = midnight.Add(c.timeout)
-		}
-		s, batches := hunt.Begin(hunt.Settings{From: 1, To: 1000, Batch: 1, Limits: r.limits(deadline)}), 0
-		for range s.Jobs() {
-			batches++
-		}
-		why := s.Ending
-		if batches != c.batches || why != c.why {
-			t.Errorf("%s: ended after %d batches with reason %d, want %d and %d", name, batches, why, c.batches, c.why)
+		seeds, session := sweepOn(Standard(), c.order, c.wall, c.cpu, c.timeout)
+		if seeds != c.seeds || session.Ending != c.why || session.TooSlow() {
+			t.Errorf("%s: ended after %d seeds with reason %d, want a pass after %d with %d", name, seeds, session.Ending, c.seeds, c.why)
 		}
 	}
 }
@@ -77,9 +126,9 @@ func TestBudgetChangesNoRun(t *testing.T) {
 		cfg.Repeat, cfg.AllowNoSuccess, cfg.Check = -1, true, func(w *sim.World) error { all = append(all, w.Hash()); return nil }
 		build := mailing(mailer{copies: 1}, time.Second)
 		r := newRunner(t, cfg, func(_ testing.TB, w *sim.World) { build(w) })
-		r.meter = ticking(cpu, cpu)
+		r.meter, r.order.cpuTime = ticking(cpu, cpu), 40*time.Second
 		r.test(t)
-		contains(t, r.seen.StoppedBy, "the default budget of 40s")
+		contains(t, r.seen.StoppedBy, "the budget of 40s")
 		return all
 	}
 	few, more := hashes(10*time.Second), hashes(5*time.Second)

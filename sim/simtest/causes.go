@@ -68,7 +68,7 @@ func (o *Outcome) symptoms() (all []hunt.Symptom) {
 func (r *runner) enter(o *Outcome, a attempt, further bool) hunt.Standing {
 	all := o.symptoms()
 	standing, fresh := r.hunt.Enter(a.job, hunt.Result{
-		Size: sizeOf(o.Result), Plan: a.plan, Run: o.Result, Work: o.Result.GuestWork, Symptoms: all,
+		Size: sizeOf(o.Result), Plan: a.plan, Run: o.Result, Work: hunt.CountedWork(o.Result), Symptoms: all,
 		OutOfBudget: hunt.OutOfBudget(o.Result), Final: o.endsSweep(), Troubled: o.troubled, Further: further,
 	})
 	o.fresh = hunt.NarrowNames(fresh)

@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/hunt"
+	"distsim/internal/testcache"
 	"distsim/sim"
 
 	"pgregory.net/rapid"
@@ -18,7 +20,7 @@ import (
 //
 // With Standard it searches as long as Run does, unless -rapid.checks, RAPID_CHECKS or -short sets the number of checks.
 // So does a scenarios.Protocol. Any other Config, or one with up to 100 Seeds, gets rapid's 100. Without -rapid.seed, every go test makes different
-// checks. -rapid.shrinktime stands for SIM_SHRINK. With SIM_TIME or SIM_CPU_TIME, rapid goes on for that long.
+// checks, and none takes its result from the cache. -rapid.shrinktime stands for SIM_SHRINK. With SIM_TIME or SIM_CPU_TIME, rapid goes on for that long.
 // SIM_SEED, SIM_SEEDS, SIM_SHARD and SIM_NO_FAULTS run numbered seeds in its place. All else is as in Run.
 //
 // build may run many times, and must not reuse state between calls. Nodes may assert with t. Such a failure is saved too,
@@ -31,6 +33,12 @@ func Check(t *testing.T, cfg Config, build func(w *sim.World)) {
 	if h.served(t) { // first, because making the generator runs the nodes, which may hang or exit
 		return
 	}
+	h.checkPlans(t)
+}
+
+// checkPlans is Check, once the test is known to run by itself.
+func (h *search) checkPlans(t *testing.T) {
+	t.Helper()
 	plans := h.plans(t)
 	h.check(t, func(t *rapid.T) {
 		t.Helper()
@@ -113,6 +121,7 @@ func (h *search) check(t *testing.T, property func(*rapid.T)) {
 	t.Helper()
 	switch {
 	case !h.order.isNumbered():
+		testcache.Never() // rapid chooses new seeds each time
 		h.draw = func(t *testing.T) {
 			t.Helper()
 			h.drawPlans(t, property)
@@ -139,16 +148,21 @@ func (h *search) drawPlans(t *testing.T, property func(*rapid.T)) {
 		t.Helper()
 		h.t = t
 		b := &batches{T: t, search: h, seed: rapidFlag[uint64]("seed")}
+		var passes uint64
 		limited := func(rt *rapid.T) {
 			rt.Helper()
 			if h.failing != nil || b.shrinking || !h.isOver(t) {
 				property(rt)
 			}
+			passes++
 		}
 		if h.outlastsRapid() {
 			b.run(limited)
-		} else {
-			rapid.Check(t, limited)
+			return
+		}
+		rapid.Check(t, limited)
+		if passes < checksOfRapid() { // rapid passes if the timeout ends its checks
+			h.hunt.Ending = hunt.DeadlineNear
 		}
 	})
 	must(t, h.aborted)

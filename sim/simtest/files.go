@@ -135,7 +135,7 @@ func labelled(label, value string) string {
 	if value == "" {
 		return ""
 	}
-	return fmt.Sprintf("%-9s %s\n", label+":", escape.Line(value))
+	return fmt.Sprintf("%-9s %s\n", label+":", escape.Command(value))
 }
 
 // commands end a report: what to do next.
@@ -152,7 +152,7 @@ func (f files) details() string {
 // run has only what is needed to go on.
 func (o *Outcome) footer(own files, notes string) string {
 	drawn, _ := o.Plan.Param(inputParam)
-	input, s := labelled("input", drawn), o.small
+	input, s := labelled("input", escape.Line(drawn)), o.small
 	if s == nil {
 		return indented("  ", notes) + "\n" + input + own.details() + own.commands()
 	}
@@ -163,7 +163,7 @@ func (o *Outcome) footer(own files, notes string) string {
 			shown.bare = own.bare
 		}
 	}
-	details := input + labelled("params", s.params)
+	details := input + labelled("params", escape.Line(s.params))
 	switch {
 	case testing.Verbose() && s.shrunk:
 		about, details = "", "\n"+details+o.original(own, notes)+shown.details()

@@ -42,7 +42,7 @@ func seedsRun(t *testing.T, cfg Config) map[string]int {
 }
 
 func TestSeedsOfGuests(t *testing.T) {
-	for _, c := range []struct{ seeds, repeat, want, again int }{{standardSeeds, 0, 40, 2}, {60, 0, 60, 2}, {60, 3, 60, 3}, {2, 0, 2, 2}, {1, 0, 1, 1}} {
+	for _, c := range []struct{ seeds, repeat, want, again int }{{0, 0, 40, 2}, {60, 0, 60, 2}, {60, 3, 60, 3}, {2, 0, 2, 2}, {1, 0, 1, 1}} {
 		cfg := Standard()
 		cfg.Seeds, cfg.Repeat, cfg.Faults = c.seeds, c.repeat, faults.Model{}
 		if runs := seedsRun(t, cfg); len(runs)-1 != c.want || runs["again"] != c.again {

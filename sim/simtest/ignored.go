@@ -27,7 +27,7 @@ func (c Config) ignored() (all doubt.List) {
 		}
 	}
 	add(c.Budget > 0 && c.Budget < checker.DefaultBudget, "Budget", fmt.Sprintf("it can only raise the budget of a checker, which is %d by default", checker.DefaultBudget), "")
-	add(c.StopEarly && !c.hasDefaultBudget() && !c.Adapt && !c.varySeeds, "StopEarly", "Seeds is not 3,000", "remove Config.StopEarly, and set SIM_CPU_TIME instead")
+	add(c.StopEarly && c.Seeds != 0 && !c.Adapt && !c.varySeeds, "StopEarly", "Seeds is set", "remove Config.StopEarly, and set SIM_CPU_TIME instead")
 	hasModel := !reflect.ValueOf(c.Faults).IsZero()
 	if c.System != nil {
 		const reason = "Config.System has its own phases, faults and checks"
@@ -90,7 +90,7 @@ func (r *runner) settingsOfOthers() string {
 	if c.Parallel && !r.parallel {
 		notes = append(notes, "Config.Parallel has no effect on these runs, since only simtest.Run runs seeds in parallel")
 	}
-	if r.hunt.Drawn && !r.outlastsRapid() && !c.hasDefaultBudget() && c.Seeds > max(r.seen.coverage.Runs, rapidChecks, rapidFlag[int]("checks")) {
+	if r.hunt.Drawn && !r.outlastsRapid() && !c.hasDefaultBudget && c.Seeds > max(r.seen.coverage.Runs, rapidChecks, rapidFlag[int]("checks")) {
 		notes = append(notes, noEffect("Seeds", fmt.Sprintf("rapid decides the number of checks; add -rapid.checks=%d", c.Seeds)))
 	}
 	return labelledLines("note", notes)

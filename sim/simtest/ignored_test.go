@@ -18,7 +18,7 @@ import (
 )
 
 // withAnySystem are the fields that take effect beside Config.System.
-var withAnySystem = strings.Fields("Seeds Parallel KeepGoing Accept AllowNoSuccess Date FileSystem Demand FreezeCheck System Params Repeat Hang Records MaxOutage Regions")
+var withAnySystem = strings.Fields("Seeds StopEarly Parallel KeepGoing Accept AllowNoSuccess Date FileSystem Demand FreezeCheck System Params Repeat Hang Records MaxOutage Regions")
 
 // setAny gives a field some value that is not zero.
 func setAny(v reflect.Value) {
@@ -71,7 +71,7 @@ func TestFieldsThatCannotTakeEffect(t *testing.T) {
 		"Faults.DriftPPM":    drifting,
 		"Faults.ClientKinds": isolated,
 		"Faults":             {Faults: faults.Model{MaxDown: 1}},
-		"StopEarly":          {StopEarly: true},
+		"StopEarly":          {StopEarly: true, Seeds: 5},
 		"Budget":             {Budget: 10},
 	} {
 		if got := cfg.ignored(); len(got) != 1 || !strings.HasPrefix(got[0].Text, "Config."+field+" ") {

@@ -68,7 +68,7 @@ func (r *runner) control(a attempt) matrix.Control {
 	c := matrix.Control{GoesOn: r.hunt.KeepGoing || len(r.hunt.Known) > 0}
 	needsWholeSeeds := r.parallel || r.hunt.KeepGoing || r.hunt.Drawn // the latter two run a failing seed again by its number
 	if a.job.Kind == hunt.Seeds && r.hunt.Budget != nil && !needsWholeSeeds {
-		stop := r.hunt.Enough
+		stop := r.hunt.EndsSeed
 		c.Stop = &stop
 	}
 	return c

@@ -324,3 +324,35 @@ func checkRandomInput() (changed string) {
 	}
 	return changed
 }
+
+// topLevel is the test that has a subtest, directly or not. For an input of a fuzz target, or if package
+// testing has changed, it is the subtest.
+func topLevel(t testing.TB) testing.TB {
+	for strings.HasPrefix(t.Name(), "Test") {
+		level, parent := privateField[int](t, "level"), privateValue(t, "parent")
+		if _, isTest := t.(*testing.T); !isTest || level == nil || *level <= 1 || parent.Kind() != reflect.Pointer {
+			return t
+		}
+		if common, _ := reflect.TypeFor[testing.T]().FieldByName("common"); common.Offset != 0 || common.Type != parent.Type().Elem() {
+			return t
+		}
+		t = (*testing.T)(parent.UnsafePointer())
+	}
+	return t
+}
+
+// subtestsOf lists the names for which a test or one of its subtests has called t.Run, whether or not go test has selected them.
+func subtestsOf(t testing.TB) (names []string) {
+	mu, all := privateField[sync.Mutex](t, "tstate.match.mu"), privateField[map[string]int32](t, "tstate.match.subNames")
+	if mu == nil || all == nil {
+		return nil
+	}
+	mu.Lock()
+	defer mu.Unlock()
+	for name := range *all {
+		if strings.HasPrefix(name, t.Name()+"/") {
+			names = append(names, name)
+		}
+	}
+	return names
+}

@@ -5,7 +5,6 @@ import (
 
 	"distsim/internal/advice"
 	"distsim/internal/doubt"
-	"distsim/internal/hunt"
 	"distsim/sim"
 )
 
@@ -16,7 +15,7 @@ type resolved struct {
 	patience *patience // nil unless the runs are for the page of simctl serve
 
 	guessesQuiet     bool // Quiet was zero
-	repeatsByDefault bool // Repeat was zero
+	hasDefaultBudget bool // see Config.StopEarly
 
 	setsMost bool // the user, and not Adapt, has limited the length of faults
 
@@ -42,7 +41,6 @@ type resolved struct {
 
 const (
 	defaultSeeds = 100
-	repeatedFrom = 50 // seeds: shorter tests repeat none unless they say so
 	defaultPhase = 10 * time.Second
 )
 
@@ -50,11 +48,11 @@ const (
 func (c Config) complete() resolved {
 	r := resolved{Config: c, guessesQuiet: c.Quiet == 0, setsMost: c.Faults.Most > 0, accepted: c.acceptedDoubts(), unused: c.ignored()}
 	r.AllowNoSuccess, r.AllowWaiting = r.accepted.Has(doubt.NoSuccess), r.accepted.Has(doubt.UnfinishedClients)
-	if r.Seeds == 0 {
+	r.hasDefaultBudget = c.StopEarly && c.Seeds == 0
+	if r.Seeds == 0 && (c.StopEarly || c.varySeeds) {
+		r.Seeds = standardSeeds
+	} else if r.Seeds == 0 {
 		r.Seeds = defaultSeeds
-	}
-	if r.Repeat == 0 && r.Seeds >= repeatedFrom {
-		r.Repeat, r.repeatsByDefault = hunt.RepeatedSeeds, true
 	}
 	if r.Adapt {
 		r.measured = &measured{}
@@ -68,9 +66,6 @@ func (c Config) complete() resolved {
 	}
 	return r
 }
-
-// hasDefaultBudget reports whether the test stops after the CPU time that [Standard] documents.
-func (c Config) hasDefaultBudget() bool { return c.StopEarly && c.Seeds == standardSeeds }
 
 func (c Config) acceptedDoubts() (all doubt.Accepted) {
 	if c.AllowNoSuccess {

@@ -88,9 +88,9 @@ func TestPlanListsItsFaults(t *testing.T) {
 func TestEnvironmentChoosesSeeds(t *testing.T) {
 	for _, c := range []struct{ env, want string }{
 		{"SIM_SEED=4", "seed-4"},
-		{"SIM_SEEDS=3", "seed-1 seed-2 seed-3"},
-		{"SIM_SEEDS=7-9", "seed-7 seed-8 seed-9"},
-		{"SIM_SEEDS=7-9 SIM_TIME=1m", "seed-7 seed-8 seed-9"},
+		{"SIM_SEEDS=3", "seed-1 seed-2 seed-3 again"},
+		{"SIM_SEEDS=7-9", "seed-7 seed-8 seed-9 again"},
+		{"SIM_SEEDS=7-9 SIM_TIME=1m", "seed-7 seed-8 seed-9 again"},
 	} {
 		if got := subtests(newModule(t).passes(t, "durable", c.env)); got != c.want {
 			t.Errorf("with %s it ran %q, want %q", c.env, got, c.want)
@@ -111,8 +111,8 @@ func TestEnvironmentChoosesSeeds(t *testing.T) {
 
 func TestOnlyTheFirstSeedRunsWhenTimeIsUp(t *testing.T) {
 	testlevel.FineClock(t)
-	if got := subtests(newModule(t).passes(t, "durable", "SIM_SEEDS=7-900000000 SIM_TIME=1ns")); got != "seed-7" {
-		t.Errorf("it ran %q, want seed-7", got)
+	if got := subtests(newModule(t).passes(t, "durable", "SIM_SEEDS=7-900000000 SIM_TIME=1ns")); got != "seed-7 again" {
+		t.Errorf("it ran %q, want seed-7 and its repetition", got)
 	}
 }
 

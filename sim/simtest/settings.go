@@ -7,7 +7,6 @@ import (
 	"path"
 	"path/filepath"
 	"runtime"
-	"sync"
 	"syscall"
 	"testing"
 	"time"
@@ -21,6 +20,8 @@ const (
 	parallelBatch = 32
 
 	causesReported = 5 // in full, by one run of a test
+
+	shortTest = 50 // seeds: a test of handlers with fewer repeats only one, unless it says otherwise
 )
 
 // settings are those of the test's hunt.
@@ -45,9 +46,6 @@ func (r *runner) settings(t testing.TB) hunt.Settings {
 	return s
 }
 
-// searchedForOrphans has the directories of packages that a test has searched, since one error is enough.
-var searchedForOrphans sync.Map
-
 // savedPlans lists those of the test. It fails the test for a plan that would never run.
 func (r *runner) savedPlans(t testing.TB, known hunt.Known) []string {
 	t.Helper()
@@ -57,9 +55,7 @@ func (r *runner) savedPlans(t testing.TB, known hunt.Known) []string {
 	}
 	saved = append(saved, known.Plans()...)
 	must(t, hunt.Misnamed(r.site.folder(), saved))
-	if _, searched := searchedForOrphans.LoadOrStore(r.site.dir, true); !searched {
-		must(t, hunt.TestIsGone(".", r.site.test))
-	}
+	r.site.watchPlans(t, saved)
 	return saved
 }
 
@@ -85,20 +81,21 @@ func (r *runner) repeatRule(drawn bool) (rule hunt.RepeatRule) {
 	if n < 0 || o.from == o.to && o.chosen {
 		return rule
 	}
-	rule.Count = uint64(cmp.Or(n, hunt.RepeatedSeeds))
-	rule.Cheapest = n == 0 || r.cfg.repeatsByDefault
+	rule.Count, rule.Cheapest, rule.AtEnd = uint64(cmp.Or(n, hunt.RepeatedSeeds)), n == 0, true
 	if !drawn {
 		rule.Count = 1 + min(rule.Count-1, o.index(o.to))
-		rule.GuestsOnly = n == 0 || o.from == o.to
+	}
+	if n == 0 && o.index(o.to) < shortTest-1 {
+		rule.OfHandlers = 1
 	}
 	rule.After = rule.Count
 	return rule
 }
 
-// limits are those of the environment. Without any, only Standard's default number of seeds has one on CPU time.
+// limits are those of the environment. Without any, only Standard's default number of seeds has a budget.
 func (r *runner) limits(timeout time.Time) hunt.Limits {
 	o := r.order
-	l := hunt.Limits{For: o.keepOn, Timeout: timeout, Meter: r.meter, Workers: 1, AfterFirst: true, Awaits: r.seen.awaitsDemand}
+	l := hunt.Limits{For: o.keepOn, Timeout: timeout, Meter: r.meter, Workers: 1, AfterFirst: true}
 	l.CPU.Time = o.cpuTime
 	if r.parallel {
 		l.Workers = runtime.GOMAXPROCS(0)
@@ -106,10 +103,12 @@ func (r *runner) limits(timeout time.Time) hunt.Limits {
 	switch {
 	case o.isTimed():
 	case r.draw != nil && !r.outlastsRapid():
-		l.Timeout = time.Time{}                                              // rapid watches it
-		l.Meter = func() (time.Time, time.Duration) { return time.Now(), 0 } // only for the progress
-	case r.cfg.hasDefaultBudget() && !o.chosen:
-		l.CPU = hunt.DefaultCPULimit()
+		l.Owed = checksOfRapid()
+	default:
+		l.Owed = max(o.index(o.to)+1, 1)
+		if r.cfg.hasDefaultBudget && !o.chosen {
+			l.CPU = hunt.DefaultCPULimit()
+		}
 	}
 	return l
 }

@@ -87,6 +87,7 @@ func TestLocate(t *testing.T) {
 		t.Fatal(err)
 	}
 	s := site{dir: dir, root: root}
+	t.Chdir(dir)
 	for _, typed := range []string{"testdata/p.yaml", "store/testdata/p.yaml", "a/store/testdata/p.yaml"} {
 		if got := s.locate(typed); filepath.ToSlash(got) != "testdata/p.yaml" {
 			t.Errorf("locate(%s): got %s, want testdata/p.yaml", typed, got)

@@ -46,13 +46,12 @@ import (
 // Latencies and the lengths of faults follow the protocol's timeouts; see Config.Adapt. If the workload is long, each seed
 // has its faults at another point of it, and the clients get the time to finish.
 //
-// The test runs 3,000 seeds, but stops early after about 40 seconds of CPU time, or halfway to go test's timeout. If
-// you set Seeds to another number, all of them run.
+// The test runs 3,000 seeds, but stops early once their counted work is worth about 40 seconds of CPU time. So every
+// machine runs the same seeds. If you set Seeds, all of them run.
 //
 // Later versions may add faults and change the runs of seeds. Saved plans replay as before.
 func Standard() Config {
 	return Config{
-		Seeds: standardSeeds,
 		Adapt: true,
 
 		varySeeds:   true,

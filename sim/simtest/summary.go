@@ -74,9 +74,9 @@ func (r *runner) sum(t *testing.T) {
 	r.noteEnding(t)
 	r.hunt.AddDoubts(&r.seen.coverage)
 	sweep := r.sweep(r.seen.sweep(r.cfg.Judge))
-	sweep.Unseen = len(r.seen.declared) > 0 && len(r.seen.seen) == 0 && offered > 1 && !r.sample && !r.isWrong()
+	sweep.Unseen = len(r.seen.declared) > 0 && len(r.seen.seen) == 0 && offered > 1 && !r.sample && !r.isWrong() && !sweep.TooSlow
 	sweep.Replay = !o.noFaults && !r.hunt.Drawn && (o.chosen && offered == 1 || started < offered)
-	sweep.Replay = sweep.Replay || o.noFaults && r.cfg.input != nil // its few inputs may have no work
+	sweep.Replay = sweep.Replay || sweep.TooSlow || o.noFaults && r.cfg.input != nil // too few runs for doubts of coverage
 	sweep.Calm, sweep.Final = o.noFaults, r.isHopeless()
 	if !t.Failed() {
 		r.decide(t, sweep)
@@ -129,7 +129,7 @@ func (r *runner) verdict(failed bool, why hunt.Reason, offered uint64) string {
 }
 
 // noteEnding says which limit has ended the seeds. Those that fit into the default budget count as all seeds of the test,
-// for the required coverage. Seeds that the user has asked for must all run.
+// for the required coverage.
 func (r *runner) noteEnding(t testing.TB) {
 	t.Helper()
 	why, limits := r.hunt.Ending, r.hunt.Limits
@@ -138,15 +138,26 @@ func (r *runner) noteEnding(t testing.TB) {
 		r.seen.StoppedBy = r.hunt.StoppedBy()
 	case why == hunt.BudgetSpent:
 		r.seen.StoppedBy = r.hunt.StoppedBy() + advice.RunMoreSeeds.After("; ", r.cfg.audience)
-	case why != hunt.DeadlineNear:
-	case limits.CPU.Time > 0 || limits.For > 0 || r.hunt.Drawn || len(r.hunt.Groups.All) > 0:
+	case r.hunt.TooSlow():
+		errorf(t, "simtest: the test is too slow to finish before go test's timeout on this machine; raise -timeout, or %s", r.fewerRuns())
+	case why == hunt.DeadlineNear:
 		r.seen.StoppedBy = "stopped in time for go test's -timeout"
-	default:
-		errorf(t, "simtest: go test's timeout leaves no time for all of seeds %s; raise its -timeout flag, or run fewer seeds", r.order.gaps.Text(r.order.from, r.order.to))
 	}
 	for i := range r.seen.coverage.Demands {
 		if d := &r.seen.coverage.Demands[i]; why == hunt.BudgetSpent && limits.CPU.Default && d.Enough == standardSeeds {
 			d.Enough = d.Runs
 		}
 	}
+}
+
+// fewerRuns names the setting with which a test that was too slow would have ended in time.
+func (r *runner) fewerRuns() string {
+	n := r.hunt.Affordable()
+	switch {
+	case r.order.chosen:
+		return fmt.Sprintf("set SIM_SEEDS=%d", n)
+	case r.hunt.Drawn && (n <= rapidChecks || !r.outlastsRapid()):
+		return fmt.Sprintf("add -rapid.checks=%d", n)
+	}
+	return fmt.Sprintf("set Config.Seeds to %d", n)
 }

@@ -41,7 +41,7 @@ func Vary[T any](t *testing.T, name string, values []T, test func(t *testing.T, 
 			if began && !ended {
 				t.Fatal("simtest: a test within Vary has called t.Parallel; set Config.Parallel instead")
 			}
-			if len(x.outages) > 0 {
+			if len(x.outages) > 0 || !x.passed { // a saved plan or an error may have ended it before its seeds
 				rows = append(rows, x)
 			}
 		}
@@ -114,6 +114,10 @@ func tableOfRows(name string, rows []*row) *experiment.Table {
 	for _, x := range rows {
 		cells := []string{x.value, strconv.Itoa(len(x.outages))}
 		for _, percent := range []int{50, 99, 100} {
+			if len(x.outages) == 0 {
+				cells = append(cells, "-")
+				continue
+			}
 			o := x.rank(percent)
 			text := strings.Replace(o.String(), "at least ", "≥", 1)
 			cells = append(cells, text)

@@ -70,10 +70,27 @@ func (a *app) testExperiment(s *subject.Subject, f *runFlags) error {
 	}
 	v := verdict{reason: "for each value of " + t.Param}
 	if t.Failed {
-		v = verdict{exit: exitUnexpected, reason: "for some value of " + t.Param, hint: "go test shows why"}
+		v = verdict{exit: worstExit(t), reason: "for some value of " + t.Param, hint: "go test shows why"}
 	}
 	return a.conclude(s.Label, v, f.json, t, func() { a.showTable(t) })
 }
+
+// worstExit is the exit status for the gravest verdict of a table that has failed. Each row ends with its verdict.
+func worstExit(t *experiment.Table) int {
+	for _, exit := range gravestFirst {
+		word := verdict{exit: exit}.word()
+		if slices.ContainsFunc(t.Rows, func(row []string) bool {
+			got := row[len(row)-1]
+			return strings.HasPrefix(got, word) && got != verdictExpected
+		}) {
+			return exit
+		}
+	}
+	return exitUnexpected
+}
+
+// gravestFirst orders exit statuses as the reasons of one hunt are ordered.
+var gravestFirst = []int{exitInterrupted, exitUnexpected, exitBadInput, exitInconclusive, exitOK}
 
 func (a *app) showTable(t *experiment.Table) {
 	a.out.printf("\n")
@@ -125,7 +142,8 @@ func rowVerdict(rep *engine.HuntReport) string {
 func experimentVerdict(r *engine.VaryReport) verdict {
 	var worst verdict
 	for _, row := range r.Rows {
-		if v := huntVerdict(row.Hunt, row.Hunt.Internals().Sweep().Verdict()); v.exit > worst.exit || worst.exit == exitOK && v.expected {
+		v := huntVerdict(row.Hunt, row.Hunt.Internals().Sweep().Verdict())
+		if slices.Index(gravestFirst, v.exit) < slices.Index(gravestFirst, worst.exit) || worst.exit == exitOK && v.expected {
 			worst = v
 		}
 	}

@@ -246,9 +246,9 @@ func (a *app) showNext(x *explained) {
 
 // showCommands prints those that end the report on a shrunk plan.
 func (a *app) showCommands(w io.Writer, file string) {
-	fmt.Fprintf(w, "replay:  %s\n", printable(a.env.Replay(file)))
-	fmt.Fprintf(w, "browser: %s\n", printable(a.env.Command("serve", files.Arg(file))))
-	fmt.Fprintf(w, "fixed:   %s\n", printable(a.env.Command("fixed", files.Arg(file))))
+	fmt.Fprintf(w, "replay:  %s\n", pastable(a.env.Replay(file)))
+	fmt.Fprintf(w, "browser: %s\n", pastable(a.env.Command("serve", files.Arg(file))))
+	fmt.Fprintf(w, "fixed:   %s\n", pastable(a.env.Command("fixed", files.Arg(file))))
 }
 
 // drawExplained prints the steps as a diagram.

@@ -9,6 +9,7 @@ import (
 	"math"
 	"path/filepath"
 	"runtime"
+	"slices"
 	"strconv"
 	"time"
 
@@ -338,13 +339,16 @@ func (a *app) reportHunt(ctx context.Context, plans *failure.Finds, rep *engine.
 		failed = in("--out", err)
 	}
 	f.shrink = f.shrink && !nothingToShrink(rep)
+	var pages []failure.Entry
 	if f.shrink || f.html != "" {
-		failed = cmp.Or(failed, a.processFinds(ctx, plans, rep, f))
+		var err error
+		pages, err = a.processFinds(ctx, plans, rep, f)
+		failed = cmp.Or(failed, err)
 	}
 	explained := a.explainFirst(ctx, plans, rep, f)
 	v := huntVerdict(rep, plans.Hunt.Conclude(rep))
 	test, undescribed := a.describeTest(plans, rep, f)
-	failed = cmp.Or(failed, undescribed, a.writeJUnit(plans.Subject, rep, v, test, f))
+	failed = cmp.Or(failed, undescribed, a.writeJUnit(plans.Subject, rep, v, test, f), writeIndex(plans.Subject.Title, rep, v, pages, f))
 	err := a.conclude(plans.Subject.Label, v, f.json, rep, func() { a.showHunt(rep, v, test, explained, f) })
 	end(rep.Interrupted || len(rep.Stuck) > 0 || failed != nil || a.out.flush() != nil)
 	return cmp.Or(failed, err)
@@ -430,8 +434,8 @@ func (f *huntFlags) finds(s *subject.Subject, h *engine.Hunt) *failure.Finds {
 	return plans
 }
 
-// processFinds carries out --shrink and --html.
-func (a *app) processFinds(ctx context.Context, plans *failure.Finds, rep *engine.HuntReport, f *huntFlags) error {
+// processFinds carries out --shrink, and writes the reports of --html.
+func (a *app) processFinds(ctx context.Context, plans *failure.Finds, rep *engine.HuntReport, f *huntFlags) ([]failure.Entry, error) {
 	label, unit := "pages", "run"
 	if f.shrink {
 		label, unit = "shrink "+plans.Subject.Label, "plan"
@@ -442,6 +446,23 @@ func (a *app) processFinds(ctx context.Context, plans *failure.Finds, rep *engin
 	bar := a.progress(label, unit, uint64(len(plans.Selected(rep))))
 	defer bar.stop()
 	return plans.ProcessAll(ctx, rep, f.shrink, f.workers, bar.update)
+}
+
+// writeIndex writes the first page of --html, with the verdict and the reports.
+func writeIndex(title string, rep *engine.HuntReport, v verdict, pages []failure.Entry, f *huntFlags) error {
+	if f.html == "" {
+		return nil
+	}
+	notes := standingDoubts(rep)
+	if len(pages) == 0 {
+		notes = slices.Concat(notes, planFindings(rep), huntFindings(rep, v.word(), true))
+	} else if which := failure.Selection(rep); which != "" {
+		notes = append(notes, "Of the failures, this page has only "+which+".")
+	}
+	if err := failure.WriteIndex(f.html, title+": "+v.headline(), notes, rep.Coverage.Matrix, pages); err != nil {
+		return in("--html", err)
+	}
+	return nil
 }
 
 // keepToShard lets the seeds begin with the first of the shard.

@@ -24,7 +24,7 @@ func (a *app) writeJUnit(s *subject.Subject, rep *engine.HuntReport, v verdict, 
 		return nil
 	}
 	t = cmp.Or(t, &testReport{lines: coverageLines(rep)})
-	whole := gotest.Result{Name: "seeds", Action: gotest.Pass, Message: v.word() + ", " + v.reason, Elapsed: time.Duration(rep.WallNS)}
+	whole := gotest.Result{Name: "seeds", Action: gotest.Pass, Message: v.headline(), Elapsed: time.Duration(rep.WallNS)}
 	whole.Output = escape.Text(whole.Message + "\n" + strings.Join(slices.Concat(standingDoubts(rep), t.lines), "\n") + "\n" + t.logs)
 	if v.exit != exitOK {
 		whole.Action = gotest.Fail
@@ -47,7 +47,7 @@ func (a *app) writeJUnit(s *subject.Subject, rep *engine.HuntReport, v verdict, 
 	}
 	for _, p := range failedPlans(rep) {
 		suite.Tests = append(suite.Tests, gotest.Result{Name: printable(p.File), Action: gotest.Fail, Message: oneLine(p.Detail),
-			Output: fmt.Sprintf("%s (%s)\nreplay: %s", oneLine(p.Detail), printable(p.Property), printable(a.env.Replay(p.File)))})
+			Output: fmt.Sprintf("%s (%s)\nreplay: %s", oneLine(p.Detail), printable(p.Property), pastable(a.env.Replay(p.File)))})
 	}
 	if err := f.junit.Save(func(w io.Writer) error { return gotest.WriteJUnit(w, []gotest.Result{suite}) }); err != nil {
 		return in("--junit", err)

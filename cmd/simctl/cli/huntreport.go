@@ -253,7 +253,7 @@ func (a *app) huntNextSteps(rep *engine.HuntReport, f *huntFlags) []string {
 	}
 	var out []string
 	for _, p := range failedPlans(rep) {
-		out = append(out, "replay: "+printable(a.env.Replay(p.File)))
+		out = append(out, "replay: "+pastable(a.env.Replay(p.File)))
 	}
 	for _, x := range append(shown, rep.Seen[:min(1, len(rep.Seen))]...) {
 		out = append(out, a.nextSteps(rep, &x)...)
@@ -271,14 +271,14 @@ func (a *app) huntNextSteps(rep *engine.HuntReport, f *huntFlags) []string {
 // nextSteps are the commands for one failure.
 func (a *app) nextSteps(rep *engine.HuntReport, x *engine.Failure) (out []string) {
 	if command := failure.Replay(&a.env, *x); command != "" {
-		out = append(out, "replay: "+printable(command))
+		out = append(out, "replay: "+pastable(command))
 	}
 	if x.Small != nil {
-		out = append(out, "shrunk: "+printable(a.env.Replay(x.Small.Artifact))+"   # "+x.Small.Size.String())
+		out = append(out, "shrunk: "+pastable(a.env.Replay(x.Small.Artifact))+"   # "+x.Small.Size.String())
 	}
 	if x.Small != nil && x.Small.CutShort {
 		file, next := files.Arg(x.Small.Artifact), files.Arg(shrunk.Next(x.Small.Artifact))
-		out = append(out, "continue: "+printable(a.env.Command("shrink", file, "-o", next))+"   # shrinking was cut short")
+		out = append(out, "continue: "+pastable(a.env.Command("shrink", file, "-o", next))+"   # shrinking was cut short")
 	}
 	return append(out, a.explainStep(rep, x)...)
 }

@@ -291,11 +291,14 @@ type listedScenario struct {
 	} `json:"params"`
 }
 
+// conclusionKey ends every document with a verdict; TestAllOutputsAgreeOnTheVerdict checks it.
+var conclusionKey = regexp.MustCompile(`,\n  "conclusion": "[^"]+"`)
+
 // decode reads exactly one document without unknown fields.
 func decode[T any](t *testing.T, text string) T {
 	t.Helper()
 	var doc T
-	d := json.NewDecoder(strings.NewReader(text))
+	d := json.NewDecoder(strings.NewReader(conclusionKey.ReplaceAllString(text, "")))
 	d.DisallowUnknownFields()
 	if err := d.Decode(&doc); err != nil {
 		t.Fatalf("%v in\n%s", err, text)

@@ -362,8 +362,8 @@ func (a *app) showMaelstromFailure(plans *failure.Finds, x *maelstromFailure, f 
 	r, err := plans.Process(a.ctx, &x.Failure, x.again, o)
 	if r.Failure != nil && r.Why != nil {
 		err = cmp.Or(err, a.reportExplained(r, &explainFlags{format: "text"}))
-	} else if a.out.printf("replay: %s\n", printable(a.env.Replay(x.Artifact))); !obvious {
-		a.out.printf("explain: %s\n", printable(a.env.Command("explain", files.Arg(x.Artifact))))
+	} else if a.out.printf("replay: %s\n", pastable(a.env.Replay(x.Artifact))); !obvious {
+		a.out.printf("explain: %s\n", pastable(a.env.Command("explain", files.Arg(x.Artifact))))
 	}
 	if r.HTML != "" {
 		a.out.printf("report: %s\n", printable(r.HTML))

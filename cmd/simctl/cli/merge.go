@@ -70,10 +70,8 @@ func (a *app) reportMerged(rep *engine.HuntReport, f *huntFlags) error {
 	if len(lacking) > 0 && (v.exit == exitOK || mayBeInOthers) {
 		v = verdict{exit: exitInconclusive, reason: "there is no report of shard " + strings.Join(lacking, ", ")}
 	}
-	if f.html != "" {
-		if err := failure.WriteMatrix(f.html, fmt.Sprintf("%s: %s, %s", title, v.word(), v.reason), rep.Coverage.Matrix, nil); err != nil {
-			return in("--html", err)
-		}
+	if err := writeIndex(title, rep, v, nil, f); err != nil {
+		return err
 	}
 	return a.conclude(title, v, f.json, rep, func() {
 		if v.exit == why.Exit() {
@@ -94,10 +92,10 @@ func (a *app) reportMerged(rep *engine.HuntReport, f *huntFlags) error {
 		}
 		a.showStatistics(rep, v, mapped(coverageLines(rep), printable), facts)
 		for _, plan := range failure.PlanOfEachCause(rep) {
-			a.out.printf("\nreplay: %s\n", printable(a.env.Replay(plan)))
+			a.out.printf("\nreplay: %s\n", pastable(a.env.Replay(plan)))
 		}
 		if command := a.replayOfExpected(rep); command != "" {
-			a.out.printf("\nreplay: %s\n", printable(command))
+			a.out.printf("\nreplay: %s\n", pastable(command))
 		}
 	})
 }

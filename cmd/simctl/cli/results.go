@@ -108,5 +108,8 @@ func (r *results) printf(format string, args ...any) { fmt.Fprintf(r, format, ar
 // escapes control characters anyway, but cannot know which line breaks are ours.
 func printable(s string) string { return escape.Line(s) }
 
+// pastable is printable for a command, which must not be shortened.
+func pastable(command string) string { return escape.Command(command) }
+
 // oneLine is printable text in which runs of white space are one space, for tables.
 func oneLine(s string) string { return printable(strings.Join(strings.Fields(s), " ")) }

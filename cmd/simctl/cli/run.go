@@ -198,7 +198,7 @@ func (a *app) runOnce(name string, f *runFlags) error {
 func (a *app) noteExpectation(file *subject.Plan) {
 	if file.Plan.Expect != nil {
 		fmt.Fprintf(a.err, "simctl: run ignores the expect: section of a plan; to compare with it: %s\n",
-			printable(a.env.Replay(file.Path)))
+			pastable(a.env.Replay(file.Path)))
 	}
 }
 

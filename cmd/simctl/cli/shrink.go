@@ -184,7 +184,7 @@ func (a *app) showShrunk(w io.Writer, small *failure.Report) {
 		fmt.Fprintf(w, "params:  %s\n", printable(changes.String()))
 	}
 	if small.File != "" {
-		fmt.Fprintf(w, "explain: %s\n", printable(a.env.Command("explain", files.Arg(small.File))))
+		fmt.Fprintf(w, "explain: %s\n", pastable(a.env.Command("explain", files.Arg(small.File))))
 		a.showCommands(w, small.File)
 	}
 }

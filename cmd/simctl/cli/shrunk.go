@@ -46,6 +46,6 @@ func wholeNumber(text string) (int64, error) {
 // showUnfinished prints what an analysis has left undone, and the command that goes on.
 func showUnfinished(w io.Writer, notes []string, command string) {
 	if notes != nil {
-		fmt.Fprintf(w, "\n%s\ncontinue: %s\n", strings.Join(notes, "\n"), printable(command))
+		fmt.Fprintf(w, "\n%s\ncontinue: %s\n", strings.Join(notes, "\n"), pastable(command))
 	}
 }

@@ -278,7 +278,7 @@ func (a *app) stressPackages(ctx context.Context, f *stressFlags) error {
 	case err != nil:
 		return err
 	case len(all) == 1 && first.Err != nil:
-		return errors.Join(first.Err, a.exportStress([]*stress.Report{{Package: first.ImportPath, Error: first.Err.Error()}}, f))
+		return errors.Join(first.Err, a.exportStress([]*stress.Report{{Package: first.ImportPath, Error: first.Err.Error()}}, verdict{exit: exitBadInput}, f))
 	case !slices.ContainsFunc(all, func(p *stress.Selection) bool { return p.Err == nil || p.Broken() }):
 		return fmt.Errorf("no test of %s is selected; 'go test -list .' shows a package's tests", f.title())
 	case f.checkPage(all) != nil:

@@ -51,7 +51,7 @@ func (a *app) reportStress(reports []*stress.Report, f *stressFlags) error {
 	if len(reports) == 1 {
 		title, document, reports[0].Doubts = reports[0].Package, reports[0], doubts
 	}
-	exported := cmp.Or(a.exportStress(reports, f), f.saveFirstPage(reports))
+	exported := cmp.Or(a.exportStress(reports, v, f), f.saveFirstPage(reports))
 	if f.Events {
 		return cmp.Or(exported, status(v.exit))
 	}
@@ -84,8 +84,12 @@ func (a *app) judgeStress(reports []*stress.Report, v *verdict, f *stressFlags) 
 }
 
 // exportStress writes what -json and --junit ask for.
-func (a *app) exportStress(reports []*stress.Report, f *stressFlags) (err error) {
+func (a *app) exportStress(reports []*stress.Report, v verdict, f *stressFlags) (err error) {
 	packages := render.Results(reports, f.verbose)
+	if v.exit != exitOK && !slices.ContainsFunc(packages, func(p gotest.Result) bool { return p.Action == gotest.Fail }) { // a doubt is no test's
+		whole := gotest.Result{Name: "verdict", Action: gotest.Fail, Message: v.headline(), Output: v.headline() + "\n"}
+		packages = append(packages, gotest.Result{Name: "simctl stress", Action: gotest.Fail, Tests: []gotest.Result{whole}})
+	}
 	if f.Events {
 		err = gotest.WriteEvents(a.out.data, packages)
 	}
@@ -246,7 +250,7 @@ func (a *app) reportStressRun(pkg *stress.Package, o *stress.Outcome, f *stressF
 	for _, t := range rep.Tests {
 		r.Tolerated = append(r.Tolerated, t.Tolerated...)
 	}
-	if err := a.exportStress([]*stress.Report{rep}, f); err != nil || f.Events {
+	if err := a.exportStress([]*stress.Report{rep}, v, f); err != nil || f.Events {
 		return cmp.Or(err, status(v.exit))
 	}
 	return a.conclude(fmt.Sprintf("%s, seed %d", o.Name(), r.Seed), v, f.json, r, func() {

@@ -160,7 +160,7 @@ func (a *app) explainStep(rep *engine.HuntReport, x *engine.Failure) []string {
 	if rep.Test == nil || x.Artifact == "" || x.Property == run.DeterministicProperty || nothingToShrink(rep) {
 		return nil
 	}
-	return []string{"explain: " + printable(a.env.Command("explain", files.Arg(smallestPlan(x))))}
+	return []string{"explain: " + pastable(a.env.Command("explain", files.Arg(smallestPlan(x))))}
 }
 
 // fewSeeds is the number below which a PASS gets a note.

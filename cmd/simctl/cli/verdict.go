@@ -1,7 +1,9 @@
 package cli
 
 import (
+	"bytes"
 	"cmp"
+	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -55,13 +57,32 @@ func (v verdict) word() string {
 	return verdictPass
 }
 
+// headline is the verdict as the first line of a report has it.
+func (v verdict) headline() string { return v.word() + v.caveat + ", " + v.reason }
+
+// concluded is a JSON object with the word of a verdict under the further key "conclusion".
+type concluded struct {
+	document any
+	verdict  verdict
+}
+
+func (c concluded) MarshalJSON() ([]byte, error) {
+	var text bytes.Buffer
+	enc := json.NewEncoder(&text)
+	enc.SetEscapeHTML(false)
+	if err := enc.Encode(c.document); err != nil {
+		return nil, err
+	}
+	return fmt.Appendf(bytes.TrimSuffix(text.Bytes(), []byte("}\n")), `,"conclusion":%q}`, c.verdict.word()), nil
+}
+
 // conclude prints a JSON document, or else a headline and the details, and returns the verdict's exit status.
 func (a *app) conclude(title string, v verdict, asJSON bool, document any, details func()) error {
 	if asJSON && v.hint != "" {
 		a.env.Notef("note: %s", v.hint)
 	}
 	if asJSON {
-		return cmp.Or(a.out.json(document), status(v.exit))
+		return cmp.Or(a.out.json(concluded{document, v}), status(v.exit))
 	}
 	if v.hint != "" {
 		v.reason += " (" + v.hint + ")"

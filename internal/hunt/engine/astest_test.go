@@ -35,12 +35,14 @@ func asTest(t *testing.T, work uint64, pause func() time.Duration) *Hunt {
 
 func TestTheBudgetOfATestEndsItsHunt(t *testing.T) {
 	const tenSeconds = 10_000_000
-	h := asTest(t, tenSeconds, func() time.Duration { return time.Second })
-	h.Simctl.CPU = hunt.DefaultCPULimit()
-	rep, err := h.Run(t.Context())
-	if err != nil || rep.Ran != 4 || rep.Exit() != 0 || !strings.Contains(rep.Test.StoppedBy, "40s of CPU time") {
-		text, _ := json.Marshal(rep)
-		t.Errorf("got %v and %s, want a pass in 4 seeds", err, text)
+	for _, workers := range []int{1, 8} {
+		h := asTest(t, tenSeconds, func() time.Duration { return time.Second })
+		h.Simctl.CPU, h.Workers = hunt.DefaultCPULimit(), workers
+		rep, err := h.Run(t.Context())
+		if err != nil || rep.Ran != 4 || rep.Exit() != 0 || !strings.Contains(rep.Test.StoppedBy, "40s of CPU time") {
+			text, _ := json.Marshal(rep)
+			t.Errorf("%d workers: got %v and %s, want a pass in 4 seeds", workers, err, text)
+		}
 	}
 }
 

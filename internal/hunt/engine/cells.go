@@ -14,21 +14,21 @@ import (
 func (c *chase) control(seed uint64) matrix.Control {
 	control := matrix.Control{GoesOn: c.hunt.Keep || len(c.hunt.Known) > 0}
 	if c.loop.Over != nil {
-		stop := func() bool { return c.endsBetweenCells(seed) }
+		stop := func(work uint64) bool { return c.endsBetweenCells(seed, work) }
 		control.Stop = &stop
 	}
 	return control
 }
 
 // endsBetweenCells stops a seed at a limit, after Ctrl-C, or if a lower one has failed.
-func (c *chase) endsBetweenCells(seed uint64) bool {
+func (c *chase) endsBetweenCells(seed, work uint64) bool {
 	c.loop.Lock()
 	defer c.loop.Unlock()
 	select {
 	case <-c.interrupted:
 		return true
 	default:
-		return seed > c.loop.To || c.session.Enough()
+		return seed > c.loop.To || c.session.EndsSeed(work)
 	}
 }
 

@@ -218,7 +218,7 @@ func (c *chase) knownWitnesses(seed uint64) *witness.Record {
 
 // outcomeOf sums up a finished run.
 func (h *Hunt) outcomeOf(seed uint64, ran *Run) (o outcome, err error) {
-	o = outcome{seed: seed, hash: ran.Result.Hash, report: ran.Report, work: ran.Result.GuestWork, outOfBudget: hunt.OutOfBudget(ran.Result)}
+	o = outcome{seed: seed, hash: ran.Result.Hash, report: ran.Report, work: hunt.CountedWork(ran.Result), outOfBudget: hunt.OutOfBudget(ran.Result)}
 	if h.Scenario.Elsewhere != nil { // here the build cannot change, but it covers guests, which drawn parameters can choose
 		o.build = ran.Result.Build
 	}

@@ -57,6 +57,7 @@ func (h *Hunt) newChase() *chase {
 func (h *Hunt) settings() hunt.Settings {
 	o := &h.Simctl
 	s := hunt.Settings{Tried: o.Plans, From: h.From, To: h.To, Shard: o.Shard, Gaps: o.Gaps, KeepGoing: h.Keep, Repeat: h.Scenario.test().Traits().Repeat}
+	s.Repeat.AtEnd = s.Repeat.AtEnd && h.From < h.To && !h.deciding // one chosen seed is a replay
 	s.Known = o.Known.Named(h.Known)
 	s.Limits = hunt.Limits{CPU: o.CPU, Prepared: o.Prepared, Workers: max(h.Workers, runtime.NumCPU())} // all of this process is the hunt's
 	switch {
@@ -187,7 +188,7 @@ func (c *chase) enter(_ uint64, o outcome) (more bool) {
 	if _, fresh := c.session.Enter(ofSeeds, r); o.failure != nil {
 		c.rep.admit(*o.failure, fresh)
 	}
-	return !c.session.Stopped()
+	return !c.session.Stopped() && !c.session.BudgetIsSpent()
 }
 
 var ofSeeds = hunt.Job{Kind: hunt.Seeds}

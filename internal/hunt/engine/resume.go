@@ -151,7 +151,7 @@ func (c *chase) resume(from *HuntState) error {
 
 	s := c.session
 	s.Limits.Before = hunt.Spent{CPU: time.Duration(k.SpentNS), Wall: c.before}
-	s.Skip(r.Ran, cmp.Or(r.Test, &hunt.Totals{}).Work)
+	s.Skip(r.Ran, cmp.Or(r.Test, &hunt.Totals{}).Counted)
 	for _, x := range r.Failures {
 		failed := x.result()
 		failed.Hangs = false // in a process that has ended

@@ -38,7 +38,7 @@ func (t scenarioTest) WithBaseline([]byte) hunt.Test { return t }
 const repeatFrom = 20
 
 func (scenarioTest) Traits() hunt.Traits {
-	return hunt.Traits{Repeat: hunt.RepeatRule{Count: hunt.RepeatedSeeds, After: repeatFrom, AfterFailure: repeatFrom}}
+	return hunt.Traits{Repeat: hunt.RepeatRule{Count: hunt.RepeatedSeeds, After: repeatFrom, AfterFailure: repeatFrom, AtEnd: true}}
 }
 
 // testReportVersion is that of the JSON of simctl test, and of shards.

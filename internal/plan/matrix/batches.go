@@ -170,13 +170,22 @@ func (m *Matrix) Join(u sites.Use, after Cell) (cells []Cell) {
 type Control struct {
 	GoesOn bool // the cells that a failure has left still run
 
-	// Stop is asked between cells, and ends the batch with the checks of those that have run. It may be nil.
-	// It is a pointer because the released options that contain a Control are comparable.
-	Stop *func() bool
+	// Stop is asked between cells, with the counted work of the batch so far. It ends the batch with the checks of the
+	// cells that have run. It may be nil. It is a pointer because the released options that contain a Control are comparable.
+	Stop *func(work uint64) bool
 }
 
 // Stops reports whether a limit has been reached.
-func (c Control) Stops() bool { return c.Stop != nil && (*c.Stop)() }
+func (c Control) Stops(work uint64) bool { return c.Stop != nil && (*c.Stop)(work) }
+
+// After is the Control of a further run of a batch that has done some work.
+func (c Control) After(done uint64) Control {
+	if c.Stop == nil {
+		return c
+	}
+	stop := func(work uint64) bool { return c.Stops(done + work) }
+	return Control{c.GoesOn, &stop}
+}
 
 // Failures are those of a batch beyond its first, each with another cause and a plan of its own. R is a run's result.
 type Failures[R any] []R

@@ -50,8 +50,11 @@ func spell(s string) (string, int) {
 
 // Line is Text for something that is printed within a line: it also spells out line breaks and
 // tabs, and shortens a very long text.
-func Line(s string) string {
-	return strings.ReplaceAll(strings.ReplaceAll(Text(shorten(s)), "\n", `\n`), "\t", `\t`)
+func Line(s string) string { return Command(shorten(s)) }
+
+// Command is Line for a text that people paste, which must stay whole.
+func Command(s string) string {
+	return strings.ReplaceAll(strings.ReplaceAll(Text(s), "\n", `\n`), "\t", `\t`)
 }
 
 // Short is Line for a name or value that an error repeats: it keeps the first 40 characters.

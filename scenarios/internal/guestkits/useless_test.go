@@ -8,6 +8,7 @@ import (
 	"regexp"
 	"testing"
 
+	"distsim/internal/hunt"
 	"distsim/scenarios/protocoltest"
 	"distsim/sim"
 	"distsim/sim/guest"
@@ -76,7 +77,7 @@ func TestNoUselessSystemPassesAKit(t *testing.T) {
 	const variable = "GUESTKITS_SYSTEM"
 	if name := os.Getenv(variable); name != "" {
 		k := uselessKits[name](t)
-		t.Chdir(t.TempDir()) // for the plan of a failure
+		hunt.StartDir = t.TempDir() // for the plan of a failure
 		simtest.Run(t, k.Config(), func(_ *testing.T, w *sim.World) { k.Build(w) })
 		return
 	}

@@ -53,7 +53,7 @@ func CheckFix(ctx context.Context, p *subject.Plan, o FixOptions) (f Fix, err er
 	defer o.Progress.Stop()
 	stop := func() bool {
 		o.Progress.Tick()
-		f.OutOfTime = f.OutOfTime || o.Budget.After(0, false) != hunt.GoesOn
+		f.OutOfTime = f.OutOfTime || o.Budget.After(0) != hunt.GoesOn
 		return f.OutOfTime || ctx.Err() != nil
 	}
 	original := originalOf(p) // measuring may replace the plan that names it

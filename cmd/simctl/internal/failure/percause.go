@@ -1,7 +1,6 @@
 package failure
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"fmt"
@@ -10,11 +9,9 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"distsim/internal/files"
+	"distsim/internal/hunt"
 	"distsim/internal/hunt/engine"
-	"distsim/internal/report/page"
 	"distsim/internal/shrink/reduce"
-	"distsim/internal/text/english"
 	"distsim/scenarios"
 )
 
@@ -58,11 +55,11 @@ func (f *Finds) Selected(rep *engine.HuntReport) []*engine.Failure {
 	return slices.DeleteFunc(representatives(rep), func(x *engine.Failure) bool { return f.HTML == "" && x.Artifact == "" })
 }
 
-// ProcessAll processes the selected runs of a hunt, several at a time, and writes an index of their reports.
-// Interrupted, it lists those that it has. One worker at a time calls progress.
-func (f *Finds) ProcessAll(ctx context.Context, rep *engine.HuntReport, shrink bool, workers int, progress func(done uint64)) error {
+// ProcessAll processes the selected runs of a hunt, several at a time, and lists their reports and those of the failed
+// saved plans. Interrupted, it lists those that it has. One worker at a time calls progress.
+func (f *Finds) ProcessAll(ctx context.Context, rep *engine.HuntReport, shrink bool, workers int, progress func(done uint64)) ([]Entry, error) {
 	all := f.Selected(rep)
-	entries, done := make([]page.Entry, len(all)), uint64(0)
+	entries, done := make([]Entry, len(all)), uint64(0)
 	var g errgroup.Group
 	g.SetLimit(workers)
 	for i, x := range all {
@@ -81,16 +78,31 @@ func (f *Finds) ProcessAll(ctx context.Context, rep *engine.HuntReport, shrink b
 	}
 	err := g.Wait()
 	if f.HTML == "" {
-		return err
+		return nil, err
 	}
 	for i, x := range all {
 		linkCells(rep.Coverage.Matrix, x, entries[i].File)
 	}
-	entries = slices.DeleteFunc(entries, func(e page.Entry) bool { return e.File == "" })
-	if m := rep.Coverage.Matrix; m != nil {
-		return cmp.Or(err, WriteMatrix(f.HTML, f.Subject.Title+": "+m.Headline(), m, entries))
+	var ofPlans []Entry
+	for _, p := range f.Hunt.Simctl.Plans {
+		if p.Fails() && ctx.Err() == nil {
+			e, unwritten := f.savedEntry(ctx, p)
+			ofPlans, err = append(ofPlans, e), cmp.Or(err, unwritten)
+		}
 	}
-	return cmp.Or(err, f.writeIndex(rep, entries))
+	return slices.DeleteFunc(append(ofPlans, entries...), func(e Entry) bool { return e.File == "" }), err
+}
+
+// savedEntry is entry for a saved plan that has failed.
+func (f *Finds) savedEntry(ctx context.Context, saved hunt.SavedPlan) (Entry, error) {
+	p, err := f.Subject.ReadSavedPlan(saved.File)
+	if err != nil {
+		return Entry{}, err
+	}
+	x := &engine.Failure{Seed: p.Plan.Seed, Property: saved.Property, Detail: saved.Detail, Artifact: saved.File, Plan: p.Plan, Report: &engine.Report{}}
+	e, err := f.entry(ctx, x, Options{})
+	e.Title = "the saved plan " + saved.File
+	return e, err
 }
 
 // causeToKeep is that of a failure, if it could shrink to another cause of the hunt.
@@ -109,7 +121,7 @@ func (f *Finds) Shrink(ctx context.Context, rep *engine.HuntReport, x *engine.Fa
 }
 
 // entry runs a find again and processes it. It returns its line of the index, if it has a report.
-func (f *Finds) entry(ctx context.Context, x *engine.Failure, o Options) (e page.Entry, err error) {
+func (f *Finds) entry(ctx context.Context, x *engine.Failure, o Options) (e Entry, err error) {
 	if x.Report == nil { // from before the hunt was resumed
 		if err := f.Hunt.Again(x); err != nil {
 			return e, err
@@ -121,25 +133,10 @@ func (f *Finds) entry(ctx context.Context, x *engine.Failure, o Options) (e page
 	}
 	r, err := f.Process(ctx, x, failed, o)
 	if r.HTML != "" {
-		e = page.Entry{File: filepath.Base(r.HTML), Title: Page(f.Subject, failed).Title, Headline: x.Property, Detail: x.Detail}
+		e = Entry{File: filepath.Base(r.HTML), Title: Page(f.Subject, failed).Title, Headline: x.Property, Detail: x.Detail}
 	}
 	if len(failed.Report.Stories) > 0 {
 		e.Headline = failed.Report.Stories[0].Headline
 	}
 	return e, err
-}
-
-func (f *Finds) writeIndex(rep *engine.HuntReport, entries []page.Entry) error {
-	title := english.Plural(len(entries), "run")
-	if which := Selection(rep); which != "" && len(entries) == len(representatives(rep)) {
-		title = which
-		if len(rep.Seen) > 0 {
-			title += ", and " + english.Plural(len(rep.Seen), "run") + " with expected violations"
-		}
-	}
-	var text bytes.Buffer
-	if err := page.Index(&text, f.Subject.Title+": "+title, entries); err != nil {
-		return err
-	}
-	return files.WriteInto(f.HTML, Index, PageKind, text.Bytes())
 }

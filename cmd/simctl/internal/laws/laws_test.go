@@ -258,7 +258,7 @@ func TestSweepCorrectServicesPassGeneratedPlans(t *testing.T) {
 			setFlag(t, "rapid.seed", from)
 			setFlag(t, "rapid.checks", to-from+1)
 			cfg, build := s.config(t)
-			t.Chdir(t.TempDir()) // for the plan of a failure
+			t.Chdir(t.TempDir()) // for the fail file of rapid
 			simtest.Check(t, cfg, build)
 		})
 	}

@@ -227,7 +227,7 @@ func (s *Sweep) drop(p *Selection, err error) error {
 func (s *Sweep) over(ctx context.Context, t *tally) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.stopped = s.stopped || s.CPUTime > 0 && s.budget.After(0, false) == hunt.BudgetSpent
+	s.stopped = s.stopped || s.CPUTime > 0 && s.budget.After(0) == hunt.BudgetSpent
 	return s.stopped || t.spent || t.settled != "" && !t.goesOn || t.givenUp != "" || t.pkg.Err != nil || ctx.Err() != nil || s.For > 0 && time.Now().After(s.until)
 }
 

@@ -11,16 +11,23 @@ import (
 
 	"distsim/internal/files"
 	"distsim/internal/plan/matrix"
-	"distsim/internal/report/page"
 )
 
 var (
-	//go:embed matrix.html
-	matrixTemplate string
+	//go:embed index.html
+	indexTemplate string
 
-	//go:embed matrix.css
-	matrixStyle string
+	//go:embed index.css
+	indexStyle string
 )
+
+// An Entry is one report in an index.
+type Entry struct {
+	File     string // the page, beside the index
+	Title    string // raft, seed 57
+	Headline string
+	Detail   string
+}
 
 // A table is the rows of requests or those of servers.
 type table struct {
@@ -35,16 +42,17 @@ type row struct {
 	Cells []*matrix.Entry // by column; nil: the row has no such cell
 }
 
-// WriteMatrix writes the index of a test: the reports of its failures, and its fault matrix if it has one.
-func WriteMatrix(dir, title string, m *matrix.Report, entries []page.Entry) error {
+// WriteIndex writes the first page of a hunt: its verdict as the title, some notes, the reports of its failures, and its
+// fault matrix if it has one.
+func WriteIndex(dir, title string, notes []string, m *matrix.Report, entries []Entry) error {
 	functions := template.FuncMap{"link": func(file string) string { return "./" + url.PathEscape(file) }}
-	index, err := template.New("matrix").Funcs(functions).Parse(matrixTemplate)
+	index, err := template.New("index").Funcs(functions).Parse(indexTemplate)
 	if err != nil {
 		return err
 	}
-	digest := sha256.Sum256([]byte(matrixStyle))
+	digest := sha256.Sum256([]byte(indexStyle))
 	data := map[string]any{
-		"Title": title, "Entries": entries, "Style": template.CSS(matrixStyle), "Policy": "sha256-" + base64.StdEncoding.EncodeToString(digest[:]),
+		"Title": title, "Notes": notes, "Entries": entries, "Style": template.CSS(indexStyle), "Policy": "sha256-" + base64.StdEncoding.EncodeToString(digest[:]),
 	}
 	if m != nil {
 		data["Summary"] = []string{m.Progress(), m.Rest()}
