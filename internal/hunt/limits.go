@@ -48,8 +48,16 @@ func (s *Session) startLimits() {
 	}
 }
 
-// Enough reads the meter, and reports whether a limit has been reached.
+// Enough is asked between seeds. It reads the meter, and reports whether a limit has been reached, or go test's timeout
+// will clearly come too early.
 func (s *Session) Enough() bool {
+	if !s.reachesLimit() && s.Budget != nil && s.Limits.Owed > 0 && !s.failed && s.Budget.misses(s.done()) {
+		s.Ending = DeadlineNear
+	}
+	return s.Ending != GoesOn
+}
+
+func (s *Session) reachesLimit() bool {
 	l := &s.Limits
 	if l.Meter == nil {
 		return false
@@ -69,9 +77,6 @@ func (s *Session) Enough() bool {
 		b.Deadline = l.Timeout.Add(-s.spare(l.Timeout.Sub(b.Began)))
 	}
 	s.Ending = cmp.Or(s.Ending, b.After(WorkTime(s.work)))
-	if s.Ending == GoesOn && l.Owed > 0 && !s.failed && b.misses(s.done()) {
-		s.Ending = DeadlineNear
-	}
 	return s.Ending != GoesOn
 }
 
@@ -107,7 +112,7 @@ func (s *Session) BudgetIsSpent() bool {
 // if that alone has spent it, since other seeds may be running in parallel.
 func (s *Session) EndsSeed(work uint64) bool {
 	cpu := s.Limits.CPU
-	return cpu.Default && matrix.TimeOf(work) >= cpu.Time || s.Enough()
+	return cpu.Default && matrix.TimeOf(work) >= cpu.Time || s.reachesLimit()
 }
 
 // spare is the part of the time until go test's timeout that the seeds leave. A test with failures leaves half to their reports.

@@ -22,19 +22,29 @@ type experiment struct {
 
 var experiments = []experiment{
 	{[]source.Input{source.Chance}, unchanged, unchanged, "two runs of one plan differ"},
-	{[]source.Input{source.Clock, source.Wait}, stoppedClock, followingClock, "the run changes if the real clock keeps pace with simulated time"},
-	{[]source.Input{source.State}, oneBuild, freshBuilds, "the run changes if the test builds its world again for each boot"},
+	{[]source.Input{source.Clock, source.Wait}, stoppedClock, followingClock, "the nodes behave differently if the real clock keeps pace with simulated time"},
+	{[]source.Input{source.State}, oneBuild, freshBuilds, "the servers behave differently without that state"},
 }
 
-// testSuspicions returns the doubt that the first telling experiment confirms, if any.
-func (r *Result) testSuspicions() doubt.List {
-	if r.Guests.Any() {
+// HasSuspicions reports whether TestSuspicions has anything to test. It is not part of the API.
+func (r *Result) HasSuspicions() bool {
+	return r.request != nil && len(r.Findings) == 0 && !r.Guests.Any() && len(r.mistakes.Suspicions) > 0
+}
+
+// TestSuspicions returns the doubt that the first telling experiment confirms, if any. It builds the world of the run
+// several more times. It is not part of the API.
+func (r *Result) TestSuspicions() doubt.List {
+	if !r.HasSuspicions() {
 		return nil
 	}
+	return r.confirmSuspicions().InRun(r.Plan.Seed)
+}
+
+func (r *Result) confirmSuspicions() doubt.List {
 	for _, x := range experiments {
 		suspects := slices.DeleteFunc(slices.Clone(r.mistakes.Suspicions), func(s source.Suspicion) bool { return !slices.Contains(x.inputs, s.Input) })
-		isAccepted := func(s source.Suspicion) bool { return r.Coverage.Accepted.Has(s.Name) }
-		if len(suspects) == 0 || slices.ContainsFunc(suspects, isAccepted) { // an accepted one would explain any difference
+		spoils := func(s source.Suspicion) bool { return s.Untestable || r.Coverage.Accepted.Has(s.Name) }
+		if len(suspects) == 0 || slices.ContainsFunc(suspects, spoils) {
 			continue
 		}
 		control := r.twisted(x.control, false)
@@ -51,7 +61,7 @@ func (r *Result) testSuspicions() doubt.List {
 // differs reports whether the variant of an experiment takes another course than its control.
 func (r *Result) differs(x experiment, control twistedRun) bool {
 	variant := r.twisted(x.variant, false)
-	if variant.ended && variant.trace.Hash == control.trace.Hash {
+	if !variant.ended || variant.trace.Hash == control.trace.Hash {
 		return false
 	}
 	if x.variant != freshBuilds {
@@ -96,7 +106,7 @@ func (r *Result) notesOnSource() (all doubt.List) {
 		switch d := s.Doubt(); {
 		case s.Input == source.NoInput:
 			all.Add(d)
-		case len(r.Findings) > 0 && !r.Coverage.Accepted.Has(d.Name):
+		case (s.Untestable || len(r.Findings) > 0) && !r.Coverage.Accepted.Has(d.Name):
 			d.Name = doubt.Note
 			all.Add(d)
 		}

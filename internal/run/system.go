@@ -229,7 +229,7 @@ type Options struct {
 	// Accept adds to System.Accept, but never changes the events of a run.
 	Accept doubt.Accepted
 
-	// Witnesses, if set, asks for Result.SeekWitnesses, and has those that are known. It is not part of the API.
+	// Witnesses, if set, asks for Result.SeekWitnesses and Result.TestSuspicions, and has those that are known. It is not part of the API.
 	Witnesses *witness.Record
 
 	Names []string // asks for Facts.Draws and Facts.Linked; it is not part of the API

@@ -111,7 +111,10 @@ func (t *Trial) contained(reason string) (*Result, error) {
 		t.last.world.Report(*t.last.world.Exited())
 	}
 	r := t.Result()
-	r.SeekWitnesses(t.opt.Witnesses, nil)
+	if t.opt.Witnesses != nil {
+		r.SeekWitnesses(t.opt.Witnesses, nil)
+		r.Coverage.Doubts.Add(r.TestSuspicions()...)
+	}
 	return r, nil
 }
 

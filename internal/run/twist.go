@@ -1,6 +1,7 @@
 package run
 
 import (
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -18,7 +19,7 @@ const (
 	stoppedClock         // the real clock stands still
 	followingClock       // the real clock keeps pace with simulated time
 	oneBuild             // all servers come from one further call of System.Build
-	freshBuilds          // each boot of a server comes from its own call, and further calls come between events
+	freshBuilds          // each boot of a server comes from its own call, and other worlds run between events
 )
 
 // A twistedRun is what a run with a twist has shown.
@@ -28,11 +29,20 @@ type twistedRun struct {
 	trace  *sim.Trace // nil unless it has ended
 }
 
+// twistHasHung ends all experiments, since each further one could take as long, and keep another processor busy.
+var twistHasHung atomic.Bool
+
 // twisted runs the plan of a result again with a twist.
 func (r *Result) twisted(how twist, records bool) twistedRun {
 	q := request{system: r.request.system, plan: r.Plan, rules: r.request.rules, settings: r.request.settings}
 	q.opt = Options{Records: records, Hang: r.request.opt.Hang, MaxRecords: 2 * r.Trace.Len, scrutiny: scrutiny{twist: how}}
+	if twistHasHung.Load() {
+		return twistedRun{}
+	}
 	a, end := q.try()
+	if end.hung {
+		twistHasHung.Store(true)
+	}
 	if end.hung || a.installed == nil {
 		return twistedRun{}
 	}
@@ -71,18 +81,24 @@ func (t *attempt) takeServersFrom(other *sim.World) {
 	}
 }
 
-// buildOften arranges the twist freshBuilds. The calls between events reset what servers share in package variables,
-// also if none restarts.
+const mostOtherEvents = 500
+
+// buildOften arranges the twist freshBuilds. The other worlds put package variables back into an earlier state,
+// however the test resets them, and also if no server restarts.
 func (t *attempt) buildOften() {
 	for _, id := range t.world.Servers() {
 		*t.world.Internals().Constructor(uint32(id)) = func() sim.Node { return (*t.buildAgain().Internals().Constructor(uint32(id)))() }
 	}
 	var next uint64
 	t.world.AddInvariant(sim.Observe(func(w *sim.World, _ sim.NodeID) {
-		if w.Events() >= next {
-			next = 2*w.Events() + 1
-			t.buildAgain()
+		if w.Events() < next {
+			return
 		}
+		next = 2*w.Events() + 1
+		other := t.buildAgain()
+		defer other.Close()
+		other.Internals().DropInvariants()
+		other.RunWhile(w.Now(), func() bool { return other.Events() < min(w.Events()/2, mostOtherEvents) })
 	}))
 }
 

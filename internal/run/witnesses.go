@@ -20,7 +20,7 @@ type checkers struct {
 }
 
 // SeekWitnesses fills in Coverage.Witnesses, unless known is nil. It does not look for the witnesses that are known.
-// It also tests the suspicions about the nodes' source. The function asserted is that of a witness.Search. It is not part of the API.
+// The function asserted is that of a witness.Search. It is not part of the API.
 func (r *Result) SeekWitnesses(known *witness.Record, asserted func() bool) {
 	if known == nil || r.World == nil || r.Coverage == nil {
 		return
@@ -49,9 +49,6 @@ func (r *Result) SeekWitnesses(known *witness.Record, asserted func() bool) {
 	record.Unasked = known.Unasked
 	if c.asked && passes && known.Unasked == "" {
 		r.falsify(record, known, asserted)
-	}
-	if passes && known.Unasked == "" {
-		r.Coverage.Doubts.Add(r.testSuspicions().InRun(r.Plan.Seed)...)
 	}
 }
 

@@ -25,7 +25,7 @@ func within(names ...string) func(*testing.T) {
 }
 
 func init() {
-	properties["nested"] = within("a", "b", "skipped")
+	properties["nested"] = within("a", "b", "b", "skipped")
 	properties["elsewhere"] = func(t *testing.T) {
 		t.Chdir(t.TempDir())
 		Run(t, bolt(), serve(forgetful))
@@ -50,6 +50,7 @@ func TestThePlanOfASubtestThatIsLeftOutIsNoError(t *testing.T) {
 	m.save(t, "TestInChild/skipped/p.yaml", planHead)
 	m.passes(t, "nested", "")
 	m.save(t, "TestInChild/b/p.yaml", planHead)
+	m.save(t, "TestInChild/b_01/p.yaml", planHead)
 	m.flags = []string{"-test.skip=TestInChild/b"}
 	m.passes(t, "nested", "")
 }

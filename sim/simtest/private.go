@@ -349,10 +349,33 @@ func subtestsOf(t testing.TB) (names []string) {
 	}
 	mu.Lock()
 	defer mu.Unlock()
-	for name := range *all {
-		if strings.HasPrefix(name, t.Name()+"/") {
-			names = append(names, name)
+	for name, uses := range *all {
+		if !strings.HasPrefix(name, t.Name()+"/") {
+			continue
+		}
+		names = append(names, name)
+		for i := range uses { // package testing numbers empty names and repeated ones
+			names = append(names, fmt.Sprintf("%s#%02d", name, i))
 		}
 	}
 	return names
+}
+
+// cleanUpFromHere returns a function that runs what has been passed to t.Cleanup meanwhile, and removes it from the test.
+func cleanUpFromHere(t testing.TB) (cleanUp func()) {
+	list := privateField[[]func()](t, "cleanups")
+	if list == nil {
+		return func() {}
+	}
+	earlier := len(*list)
+	return func() {
+		for len(*list) > earlier {
+			last := (*list)[len(*list)-1]
+			*list = (*list)[:len(*list)-1]
+			apart(func() {
+				defer func() { _ = recover() }() // it may rely on a run that has not happened
+				last()
+			})
+		}
+	}
 }

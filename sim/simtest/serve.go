@@ -70,6 +70,7 @@ func (r *runner) answerOnce(t testing.TB, a attempt, opt run.Options) (result *r
 		r.cfg.patience.note(result)
 		if result != nil && opt.Witnesses != nil {
 			r.seekWitnesses(t, result, opt.Witnesses)
+			result.Coverage.Doubts.Add(r.testSuspicions(t, result)...)
 		}
 	}
 	if test, ok := t.(*testing.T); ok {

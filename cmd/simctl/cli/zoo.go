@@ -192,7 +192,7 @@ func (a *app) buildBug(ctx context.Context, root string, patches []*zoo.Patch, f
 		return err
 	}
 	a.out.printf("%s has the bug: %s\n", printable(f.build), printable(p.Shows))
-	a.out.printf("hunt it: %s\n", printable(strings.Join(slices.Concat([]string{shell.Word(files.Arg(f.build)), "hunt"}, p.Hunt()), " ")))
+	a.out.printf("hunt it: %s\n", pastable(strings.Join(slices.Concat([]string{shell.Word(files.Arg(f.build)), "hunt"}, p.Hunt()), " ")))
 	return nil
 }
 

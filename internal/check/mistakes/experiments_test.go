@@ -1,6 +1,7 @@
 package mistakes_test
 
 import (
+	"context"
 	"math/rand/v2"
 	"os"
 	"path/filepath"
@@ -67,6 +68,24 @@ func (l *lease) Step(env *sim.Env, _ sim.NodeID, m sim.Message) {
 	}
 }
 
+type sharing struct {
+	n *int `sim:"shared"`
+}
+
+func (s *sharing) Step(env *sim.Env, _ sim.NodeID, m sim.Message) {
+	if ticks(env, m) {
+		*s.n++
+		save(env, *s.n)
+		lazyTable(env)
+	}
+}
+
+type cancelable struct{ ctx context.Context }
+
+func (c *cancelable) Step(env *sim.Env, _ sim.NodeID, _ sim.Message) {
+	env.Logf("%v %v", time.Now(), c.ctx.Done())
+}
+
 func inRealFile(file string) func(*sim.Env) {
 	return func(env *sim.Env) {
 		old, _ := os.ReadFile(file)
@@ -86,9 +105,13 @@ func standing(t *testing.T, build func(*sim.World)) string {
 }
 
 func TestAnExperimentConfirmsASuspicion(t *testing.T) {
-	const rebuilt = " @.*builds its world again"
+	const rebuilt = " @.*behave differently without that state"
 	for _, x := range []example{
 		{"accessor", func(w *sim.World) { store = new(int); ticking(throughAccessor)(w) }, "variable store" + rebuilt},
+		{"reset by an event", func(w *sim.World) {
+			w.At(0, func(*sim.World) { store = new(int) })
+			ticking(throughAccessor)(w)
+		}, "variable store" + rebuilt},
 		{"variable of the world", func(w *sim.World) {
 			n := 0
 			ticking(func(env *sim.Env) { n++; save(env, n) })(w)
@@ -120,6 +143,15 @@ func TestAHarmlessSuspectRaisesNoDoubt(t *testing.T) {
 				go save(env, rand.Int())
 			}
 		})},
+		{name: "state that is shared on purpose", build: func(w *sim.World) {
+			n := new(int)
+			servers(2, func() sim.Node { return &sharing{n} })(w)
+		}},
+		{name: "context and real time", build: func(w *sim.World) {
+			ctx, cancel := context.WithCancel(context.Background())
+			t.Cleanup(cancel)
+			servers(1, func() sim.Node { return &cancelable{ctx} })(w)
+		}},
 		{name: "joined goroutine", build: ticking(sendsAndWaits)},
 		{name: "counter for a log", build: ticking(keepsInPackage)},
 		{name: "value receiver", build: servers(1, func() sim.Node { return byValue{} })},

@@ -9,7 +9,7 @@ import (
 // SharedClosure returns the suspicions about a function value that several boots of servers hold, if it keeps state in a
 // variable that it has captured, or in the receiver to which it is bound. Otherwise it returns none.
 func SharedClosure(code uintptr) []Suspicion {
-	s := &scan{module: mainModule(), seen: map[ast.Node]bool{}}
+	s := &scan{module: mainModule(), seen: map[ast.Node]bool{}, untestable: map[Input]bool{}}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.reachFunc(runtime.FuncForPC(code))

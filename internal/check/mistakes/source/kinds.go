@@ -11,6 +11,9 @@ import (
 type Suspicion struct {
 	kind
 	What string // with its place
+
+	// Untestable says that an experiment could not tell whether the line matters, or could crash the process.
+	Untestable bool
 }
 
 // Doubt is the suspicion with its consequence and its remedy.

@@ -39,6 +39,10 @@ type scan struct {
 
 	libraryCalls []string
 
+	// untestable has the inputs that the code uses on purpose, which would explain any difference between two runs. The clock is
+	// among them if the code has channels or goroutines: Go ends a process in which those cross the bounds of a fake clock.
+	untestable map[Input]bool
+
 	// The code is that of the constructor. Its types and clocks do not count, as the node shows which it has chosen.
 	constructs bool
 
@@ -55,7 +59,7 @@ func Scan(roots []Root, constructor uintptr, server bool) Report {
 
 func (m *module) scan(roots []Root, constructor uintptr, server bool) *scan {
 	s := &scan{module: m, Report: Report{roots: slices.Clone(roots), constructor: constructor}, selectors: []string{"Step"}, seen: map[ast.Node]bool{},
-		targets: map[*ast.Ident]bool{}, read: map[variable]bool{}}
+		untestable: map[Input]bool{}, targets: map[*ast.Ident]bool{}, read: map[variable]bool{}}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, r := range roots {
@@ -74,6 +78,9 @@ func (m *module) scan(roots []Root, constructor uintptr, server bool) *scan {
 	}
 	if server {
 		s.checkVariables()
+	}
+	for i, x := range s.Suspicions {
+		s.Suspicions[i].Untestable = s.untestable[x.Input] || x.Input == Wait && s.untestable[Clock]
 	}
 	return s
 }
@@ -169,7 +176,12 @@ func (s *scan) walk(f *file, code ast.Node) {
 	ast.Inspect(code, func(n ast.Node) bool {
 		s.noteWrites(f, n)
 		switch n := n.(type) {
+		case *ast.ChanType:
+			s.untestable[Clock] = true
+		case *ast.Field:
+			s.untestable[State] = s.untestable[State] || n.Tag != nil && strings.Contains(n.Tag.Value, `sim:"shared"`)
 		case *ast.GoStmt:
+			s.untestable[Clock] = true
 			s.found(goroutine, f, n, "starts a goroutine")
 		case *ast.CallExpr:
 			s.Asserts = s.Asserts || isAssertion(f, n)
@@ -224,6 +236,7 @@ func (s *scan) selects(f *file, e *ast.SelectorExpr) {
 	}
 	if x, ok := e.X.(*ast.Ident); ok && x.Obj == nil && f.imports[x.Name] != "" {
 		s.Locks = s.Locks || f.imports[x.Name] == "sync/atomic"
+		s.untestable[Clock] = s.untestable[Clock] || f.imports[x.Name] == "context"
 		if k, ok := kindOf(f.imports[x.Name], name); ok && s.libraries[f.pkg.path] != "" {
 			s.noteLibraryCall(k, f, e.Pos(), f.imports[x.Name]+"."+name)
 		} else if ok {
@@ -274,6 +287,7 @@ func mentions(code ast.Node, names ...string) bool {
 // found raises a suspicion about a line, unless a comment allows it.
 func (s *scan) found(k kind, f *file, n ast.Node, does string) {
 	line := s.fset.Position(n.Pos()).Line
+	s.untestable[k.Input] = s.untestable[k.Input] || f.allowed[line] && k.Input == State
 	if f.allowed[line] || s.constructs && (k == realClock || k == realWait) {
 		return
 	}
@@ -282,7 +296,7 @@ func (s *scan) found(k kind, f *file, n ast.Node, does string) {
 }
 
 func (s *scan) raise(k kind, what string) {
-	if x := (Suspicion{k, what}); !slices.Contains(s.Suspicions, x) {
+	if x := (Suspicion{kind: k, What: what}); !slices.Contains(s.Suspicions, x) {
 		s.Suspicions = append(s.Suspicions, x)
 	}
 }

@@ -58,7 +58,7 @@ func (s *scan) noteWrites(f *file, n ast.Node) {
 // noteReturn takes an accessor for a write, since the scan cannot follow what the caller does with its result.
 func (s *scan) noteReturn(f *file, ret *ast.ReturnStmt) {
 	for _, result := range ret.Results {
-		if v, ok := f.outerVariable(result); ok && !mentions(v.node, "errors", "Errorf") {
+		if v, ok := f.outerVariable(result); ok && (hasReference(result) || v.mayRefer()) {
 			s.writes = append(s.writes, write{v, decl{ret, f}})
 		}
 	}
@@ -120,6 +120,17 @@ func (v variable) isOuter() bool {
 		return v.name != "_"
 	}
 	return around.Results == nil && mentions(around, "World", "testing") && !mentions(around, "Env", "Proc")
+}
+
+// mayRefer reports whether a variable's declaration suggests that its value refers to memory which can change.
+func (v variable) mayRefer() bool {
+	for n := range ast.Preorder(v.node) {
+		switch n.(type) {
+		case *ast.ArrayType, *ast.CallExpr:
+			return !mentions(v.node, "errors", "Errorf")
+		}
+	}
+	return hasReference(v.node)
 }
 
 // hasReference reports whether code has a pointer or a map, so that a copy of its value may share memory with it.
