@@ -14,7 +14,7 @@ package semantics
 // The oldest and the newest version.
 const (
 	First   = 1
-	Current = 8
+	Current = 9
 )
 
 // Known reports whether this build has a version.
