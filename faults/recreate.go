@@ -18,7 +18,7 @@ import (
 //
 // The fault reveals state that a service keeps outside its volumes, and callers that resolve its name only once. It
 // skips nodes that would neither lose files nor change their address. To use it, list it among the test's faults. A
-// Compose test that does not list it may still try a new address, but tolerates a resulting failure.
+// Compose test that does not list it may still try a new address, and a resulting failure is the doubt `stale-address`.
 type Recreate struct {
 	Target    Target
 	KeepFiles bool

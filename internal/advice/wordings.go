@@ -83,7 +83,7 @@ var wordings = [...]struct{ goTest, compose, historyFile string }{
 		compose: "remove the cause of that error; if a service takes minutes to start, give it a healthcheck, and let the clients depend on it with condition: service_healthy",
 	},
 	EndClients: {
-		goTest:  "let each client return after a fixed number of operations, or set Config.Quiet to end them at a deadline",
+		goTest:  "check that each client is served again and returns after a fixed number of operations, or set Config.Quiet to the time that they get",
 		compose: "let each client exit after a fixed number of operations, or set x-sim.recovery to end them at a deadline",
 	},
 	SetDate: {
@@ -112,7 +112,7 @@ var wordings = [...]struct{ goTest, compose, historyFile string }{
 		compose: "x-sim.faults: [default, drop_connection] makes that a failure",
 	},
 	FailOnMoves: {
-		compose: "x-sim.faults: [default, recreate] makes that a failure, and [-recreate] accepts it",
+		compose: "x-sim.faults: [default, recreate] makes that a failure, and [-recreate] skips it",
 	},
 	AddMoves: {
 		compose: "set x-sim.faults: [default, recreate]",

@@ -22,6 +22,8 @@ type Doubt struct {
 	// Of a doubt that single runs have raised.
 	Runs int    `json:"runs,omitempty"`
 	Seed uint64 `json:"seed,omitempty"` // the lowest
+
+	Replay string `json:"-"` // a command that shows it; may be ""
 }
 
 // New returns a doubt with a remedy, which may be "", and a formatted text.

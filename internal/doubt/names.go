@@ -46,6 +46,15 @@ const (
 	SkippedRuns       Name = "skipped-runs"
 	Undecided         Name = "undecided-history"
 	OtherCause        Name = "known-cause-changed"
+	UnfinishedOutage  Name = "unfinished-outage"
+	UnjudgedOutage    Name = "unjudged-outage"
+	StarvedClient     Name = "starved-client"
+	UntestedRegion    Name = "untested-region"
+	UnusedBuild       Name = "unused-build"
+	SilentConnection  Name = "silent-connection"
+	StaleAddress      Name = "stale-address"
+	RepeatedWork      Name = "repeated-work"
+	ChangedRate       Name = "changed-rate"
 	NoBaseline        Name = "no-baseline"
 	UnjudgedTest      Name = "unjudged-test"
 	SkippedCheck      Name = "skipped-check"
@@ -81,7 +90,7 @@ type Kind struct {
 
 // Kinds lists every name.
 var Kinds = []Kind{
-	{NoOperations, Inconclusive, Absence, "there is a checker, but no client records an operation"},
+	{NoOperations, Inconclusive, Absence, "there is a checker, `MaxOutage` or `Vary`, but no client records an operation"},
 	{NoSuccess, Inconclusive, Absence, "no operation succeeds, or none of one guest, or none of one kind that a test kit needs"},
 	{CannotFail, Inconclusive, Absence, "the checker accepts every falsified history"},
 	{IdleProperty, Inconclusive, Absence, "an invariant of the test, or `AtRest`, never has anything to check"},
@@ -94,6 +103,15 @@ var Kinds = []Kind{
 	{SkippedRuns, Inconclusive, Absence, "the test skips every run"},
 	{Undecided, Inconclusive, Seen, "a checker cannot decide a history that points to a bug"},
 	{OtherCause, Inconclusive, Certain, "seeds fail with a known cause, although the plan of that cause passes"},
+	{UnfinishedOutage, Inconclusive, Share, "with `MaxOutage` or `Vary`, the clients give up or the run ends in an outage that is longer than all those that a success ends"},
+	{UnjudgedOutage, Inconclusive, Seen, "a client waits for longer than `MaxOutage` during a fault that the test has chosen, but that does not count as an outage"},
+	{StarvedClient, Inconclusive, Seen, "one client waits for twice as long as `MaxOutage` while others are served"},
+	{UntestedRegion, Inconclusive, Absence, "with `MaxOutage`, no run shows that the service works while some region is out"},
+	{UnusedBuild, Inconclusive, Absence, "no run starts a build of `World.AddBuild`"},
+	{SilentConnection, Inconclusive, Certain, "a service does not recover from a connection that goes silent for good"},
+	{StaleAddress, Inconclusive, Certain, "a service does not recover after a server has restarted at a new address"},
+	{RepeatedWork, Inconclusive, Certain, "after a fault, each run of the probe makes the servers send some request twice"},
+	{ChangedRate, Inconclusive, Certain, "after a fault, the rate of a periodic request stays halved or doubled"},
 	{NoBaseline, Inconclusive, Seen, "the test has a probe, but the checks of recovery lack a complete run without faults to compare with"},
 	{UnjudgedTest, Inconclusive, Certain, "`simctl stress --run` names a test that skips itself or is unsupported"},
 	{SkippedCheck, Inconclusive, Certain, "`simctl stress` completes the check of `--leaks` or `--state` in no run of a test"},

@@ -44,6 +44,7 @@ func (v Verdict) Explain(runs int, how Setting) (lines []string) {
 			lines = append(lines, string(unicode.ToUpper(first))+strings.TrimSuffix(d.Remedy[size:], ".")+".")
 		}
 		lines = append(lines, "  Reason: "+d.Among(runs))
+		lines = append(lines, d.replayLines("  Replay: ")...)
 		if i+1 == len(v.Standing) || v.Standing[i+1].Name != d.Name {
 			lines = append(lines, "  If that is intended, "+fmt.Sprintf(string(how), d.Name)+".")
 		}
@@ -56,13 +57,25 @@ func (v Verdict) Lines(runs int) (lines []string) {
 	label := "accepted"
 	for _, d := range v.Accepted {
 		lines, label = append(lines, fmt.Sprintf("%-12s%s: %s", label, d.Name, d.Among(runs))), ""
+		lines = append(lines, d.replayLines(indentedReplay)...)
 	}
 	label = "note"
 	for _, d := range v.Notes {
 		d.Text, d.Detail = d.Among(runs), ""
 		lines, label = append(lines, fmt.Sprintf("%-12s%s", label, d)), ""
+		lines = append(lines, d.replayLines(indentedReplay)...)
 	}
 	return lines
+}
+
+const indentedReplay = "            replay: "
+
+// replayLines is the line with the doubt's command, if it has one.
+func (d Doubt) replayLines(label string) []string {
+	if d.Replay == "" {
+		return nil
+	}
+	return []string{label + d.Replay}
 }
 
 // Strings are the doubts, each in one line.

@@ -69,9 +69,9 @@ type attempt struct {
 	result    Result
 	how       *player.How // nil, unless it is a candidate of a search for a short schedule
 
-	late      string      // evidence of overload at a stall; see overload.go
-	overload  string      // why the stall is one of overload
-	tolerated []Tolerated // what the attempts with silent connections have found
+	late     string   // evidence of overload at a stall; see overload.go
+	overload string   // why the stall is one of overload
+	damage   []Damage // what the attempts with silent connections have found
 
 	start         startState
 	audit         auditState

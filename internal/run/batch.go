@@ -87,12 +87,12 @@ func (t *Trial) addMatrix(r *Result) {
 	if t.stopped || t.last.batch.stopped {
 		r.Coverage.Partial = []uint64{t.plan.Seed}
 	}
-	r.Coverage.tolerate(t.tolerated...)
+	r.Coverage.addDamage(t.damage...)
 	for _, other := range t.others {
 		more := other.last.sumUp()
 		r.Coverage.addWithinSeed(more.Coverage)
 		if more.Verdict().Broken() {
-			more.Coverage.Tolerated = nil // the first run has them now
+			more.Coverage.Damage = nil // the first run has them now
 			r.Further = append(r.Further, more)
 		}
 	}

@@ -61,9 +61,9 @@ type Coverage struct {
 
 	Recipes []Counted `json:"recipes,omitempty"` // the rows of the schedule that the seeds have taken, with the number of runs
 
-	Episodes  int         `json:"episodes,omitempty"`   // in which the probe or the clients have run again
-	ProbeRuns int         `json:"probe_runs,omitempty"` // the operations that are whole runs of the probe
-	Tolerated []Tolerated `json:"tolerated,omitempty"`
+	Episodes  int      `json:"episodes,omitempty"`   // in which the probe or the clients have run again
+	ProbeRuns int      `json:"probe_runs,omitempty"` // the operations that are whole runs of the probe
+	Damage    []Damage `json:"tolerated,omitempty"`  // each is a doubt; stored results have this key
 
 	Matrix  *matrix.Report `json:"matrix,omitempty"`        // of a test with only a probe; its JSON is stable, but its type is not part of the API
 	Partial []uint64       `json:"partial_seeds,omitempty"` // that a limit of time has ended between two episodes
@@ -269,7 +269,7 @@ func (c *Coverage) Add(other *Coverage) {
 	c.Doubts.Add(other.Doubts...)
 	c.Accepted = c.Accepted.With(other.Accepted...)
 	countTexts(&c.Unnamed, other.Unnamed...)
-	c.tolerate(other.Tolerated...)
+	c.addDamage(other.Damage...)
 	countTexts(&c.Unchecked, other.Unchecked...)
 	countTexts(&c.Caveats, other.Caveats...)
 	c.addFaults(other.Faults)
@@ -290,7 +290,7 @@ func (c *Coverage) addFaults(all []faults.Tally) {
 	}
 }
 
-// addWithinSeed adds the faults, the doubts and the tolerated failures of another run of the same seed.
+// addWithinSeed adds the faults, the doubts and the damage of another run of the same seed.
 func (c *Coverage) addWithinSeed(other *Coverage) {
 	c.addFaults(other.Faults)
 	c.Episodes += other.Episodes
@@ -299,9 +299,9 @@ func (c *Coverage) addWithinSeed(other *Coverage) {
 			c.Doubts.Add(d)
 		}
 	}
-	for _, x := range other.Tolerated {
-		if !slices.ContainsFunc(c.Tolerated, func(known Tolerated) bool { return known.Cause == x.Cause }) {
-			c.tolerate(x)
+	for _, x := range other.Damage {
+		if !slices.ContainsFunc(c.Damage, func(known Damage) bool { return known.Cause == x.Cause }) {
+			c.addDamage(x)
 		}
 	}
 }

@@ -75,9 +75,6 @@ func (c *Coverage) Lines() []string {
 		add("coverage", "never reached: "+strings.Join(probes, ", "))
 	}
 	add("outages", c.outages()...)
-	for _, x := range c.Tolerated {
-		add("tolerated", x.lines(c.Runs)...)
-	}
 	for _, caveat := range c.Caveats {
 		add("caveat", caveat.Text)
 	}
@@ -91,9 +88,6 @@ func (c *Coverage) Cautions() (lines []string) {
 	}
 	for _, d := range c.Remarks() {
 		lines = append(lines, "note: "+d.String())
-	}
-	for _, x := range c.Tolerated {
-		lines = append(lines, "tolerated: "+x.Text)
 	}
 	for _, x := range c.Caveats {
 		lines = append(lines, "caveat: "+x.Text)

@@ -13,6 +13,9 @@ import (
 // Raised are the doubts that some run has shown, whatever the others have.
 func (c *Coverage) Raised() doubt.List {
 	all := c.Doubts.Only(func(d doubt.Doubt) bool { return d.Name.Kind().Basis != doubt.Absence })
+	for _, x := range c.Damage {
+		all.Add(x.Doubt())
+	}
 	for _, x := range c.Unnamed {
 		all.Add(doubt.Doubt{Name: doubt.Note, Text: x.Text})
 	}

@@ -16,7 +16,7 @@ import (
 )
 
 // This file plays the cells that move a server to a new address. The test has not asked for that fault, and many services
-// are designed for fixed addresses. So these cells have runs of their own, whose failures are tolerated.
+// are designed for fixed addresses. So these cells have runs of their own, whose failures are doubts.
 
 func splitMoves(cells []matrix.Cell) (others, moves []matrix.Cell) {
 	for _, c := range cells {
@@ -87,7 +87,7 @@ func (b *batchRun) judgeMove(c matrix.Cell, moved *Trial) {
 	default:
 		cause := recovery.NewAddress + ": " + c.Row
 		b.enter(c, matrix.Warned, "")
-		b.tolerated = append(b.tolerated, Tolerated{Cause: cause, Runs: 1, Seed: b.plan.Seed, Text: moved.describeMove(c.Servers[0], r), Plan: &r.Plan})
+		b.damage = append(b.damage, Damage{Cause: cause, Runs: 1, Seed: b.plan.Seed, Text: moved.describeMove(c.Servers[0], r), Plan: &r.Plan})
 	}
 }
 

@@ -217,11 +217,11 @@ func (t *attempt) sumUp() *Result {
 		r.Coverage = t.coverage(t.workload(h))
 	}
 	t.raiseDoubts(&r)
-	r.Coverage.tolerate(t.tolerated...)
+	r.Coverage.addDamage(t.damage...)
 	for _, x := range t.checks.Oddities() {
-		r.Coverage.tolerate(Tolerated{Cause: x.Cause, Runs: 1, Seed: t.plan.Seed, Text: x.Text})
+		r.Coverage.addDamage(Damage{Cause: x.Cause, Runs: 1, Seed: t.plan.Seed, Text: x.Text})
 	}
-	t.tolerateLockWait(&r)
+	t.noteLockWait(&r)
 	return &r
 }
 

@@ -25,10 +25,10 @@ type Trial struct {
 	minimized Minimized
 
 	// Of a seed of the fault matrix.
-	matrix    *matrix.Report
-	others    []*Trial    // its further runs that have passed, or have failed with another cause
-	tolerated []Tolerated // of its cells that move a server
-	stopped   bool        // a limit has ended it early
+	matrix  *matrix.Report
+	others  []*Trial // its further runs that have passed, or have failed with another cause
+	damage  []Damage // of its cells that move a server
+	stopped bool     // a limit has ended it early
 }
 
 // Trial prepares a run of a plan.

@@ -136,33 +136,33 @@ func (c resolved) unrecovered() (lines []string) {
 	return lines
 }
 
-// keepTolerated saves the plans of such failures. Those go to the user's cache, as a test that passes must leave its package as it is.
-func (r *runner) keepTolerated(t testing.TB) {
-	for i := range r.seen.coverage.Tolerated {
-		x := &r.seen.coverage.Tolerated[i]
+// keepDamage saves the plans that show damage. Those go to the user's cache, as a test that accepts it must leave its package as it is.
+func (r *runner) keepDamage(t testing.TB) {
+	for i := range r.seen.coverage.Damage {
+		x := &r.seen.coverage.Damage[i]
 		if x.Plan == nil {
 			continue
 		}
 		plan := x.Plan.Clone()
 		plan.Scenario = r.site.scenario()
-		file, err := toleratedFile(plan, x.Cause)
+		file, err := damageFile(plan, x.Cause)
 		if err == nil {
 			err = planfile.Write(file, plan)
 		}
 		if err != nil {
-			say(t, fmt.Sprintf("simtest: cannot save the plan of a tolerated failure: %v\n", err))
+			say(t, fmt.Sprintf("simtest: cannot save the plan of a doubt: %v\n", err))
 			return
 		}
 		x.File, x.Replay = file, r.site.replay(filepath.ToSlash(file))
 	}
 }
 
-func toleratedFile(plan faults.Plan, cause string) (string, error) {
+func damageFile(plan faults.Plan, cause string) (string, error) {
 	cache, err := os.UserCacheDir()
 	if err != nil {
 		return "", err
 	}
-	dir := filepath.Join(cache, "distsim", "tolerated")
+	dir := filepath.Join(cache, "distsim", "doubts")
 	name := fmt.Sprintf("%.6x.yaml", sha256.Sum256([]byte(plan.Scenario+"\n"+cause)))
 	return filepath.Join(dir, name), os.MkdirAll(dir, 0o700)
 }

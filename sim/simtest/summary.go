@@ -72,6 +72,7 @@ func (r *runner) sum(t *testing.T) {
 		offered = 1 + o.index(r.last)
 	}
 	r.noteEnding(t)
+	r.keepDamage(t)
 	r.hunt.AddDoubts(&r.seen.coverage)
 	sweep := r.sweep(r.seen.sweep(r.cfg.Judge))
 	sweep.Unseen = len(r.seen.declared) > 0 && len(r.seen.seen) == 0 && offered > 1 && !r.sample && !r.isWrong() && !sweep.TooSlow
@@ -86,7 +87,9 @@ func (r *runner) sum(t *testing.T) {
 	} else {
 		r.seen.fail(t, sweep, r.runs())
 	}
-	r.keepTolerated(t)
+	if x := r.seen.row; x != nil && sweep.Verdict().Exit() != 0 {
+		x.verdict = sweep.Verdict().Word()
+	}
 	summary := indentedLines(sweep.Doubts().Lines(r.seen.coverage.Runs))
 	if !sweep.Failed || !r.brief.Load() {
 		summary = r.seen.covered(r.cfg) + summary

@@ -72,17 +72,16 @@ func (c *Checker) compareRounds() {
 			const text = "%v after the faults healed, each run of the probe makes servers send %s like %s, against %d without faults, " +
 				"so work may be done twice, unless their number grows with the data"
 			ago := time.Duration(c.World.Now() - c.healed).Round(time.Second)
-			c.doubled = append(c.doubled, Oddity{recovery.Rate + ": " + k.Name,
-				fmt.Sprintf(text, ago, english.Plural(got.Requests, "request"), quoted(k.sent[len(k.sent)-1].text, k.Name), usual.Requests)})
+			c.doubled = append(c.doubled, Oddity{Cause: recovery.Copies + ": " + k.Name,
+				Text: fmt.Sprintf(text, ago, english.Plural(got.Requests, "request"), quoted(k.sent[len(k.sent)-1].text, k.Name), usual.Requests)})
 		}
 	}
 }
 
-// Oddities lists those of the attempt, one for each cause.
-func (c *Checker) Oddities() []Oddity {
-	all := slices.Clone(c.oddWhenIdle)
-	for _, x := range c.doubled {
-		if !slices.ContainsFunc(all, func(other Oddity) bool { return other.Cause == x.Cause }) {
+// Oddities lists those of the attempt that are damage, one for each cause.
+func (c *Checker) Oddities() (all []Oddity) {
+	for _, x := range slices.Concat(c.oddWhenIdle, c.doubled) {
+		if !x.harmless && !slices.ContainsFunc(all, func(other Oddity) bool { return other.Cause == x.Cause }) {
 			all = append(all, x)
 		}
 	}

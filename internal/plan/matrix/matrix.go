@@ -29,7 +29,7 @@ const (
 	PowerLoss       Column = "power loss"        // its machine restarts, and loses what it has not synced
 	RestartInOutage Column = "restart in outage" // it starts while its back ends are down
 	Recreate        Column = "recreate"          // its container is replaced
-	NewAddress      Column = "new address"       // it restarts with its files at another address; a failure is tolerated
+	NewAddress      Column = "new address"       // it restarts with its files at another address; a failure is a doubt
 	ResetAll        Column = "reset all"         // all connections to it are reset, and so is the next new one
 	ResetOften      Column = "reset often"       // one request to it is reset more often than most pools have connections
 	Partition       Column = "partition"         // its callers get no answer for longer than the known timeouts

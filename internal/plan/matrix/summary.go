@@ -25,7 +25,7 @@ func (r *Report) Lines() []string {
 	lines := []string{r.Progress()}
 	lines = append(lines, named("failed", r.With(Failed))...)
 	lines = append(lines, named("suspect", r.With(Suspect))...)
-	lines = append(lines, named("tolerated", r.With(Warned))...)
+	lines = append(lines, named("in doubt", r.With(Warned))...)
 	if n := len(r.With(Skipped)); n > 0 {
 		lines = append(lines, fmt.Sprintf("%d skipped, since the cells before them fail with one cause; they run once that is fixed", n))
 	}

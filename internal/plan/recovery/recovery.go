@@ -22,14 +22,13 @@ const (
 // Properties lists those that need a Baseline.
 var Properties = []string{Probe, Recovers, KeepsWorking, Capacity, CallsEnd}
 
-// Rate begins the cause of a tolerated finding about a request whose rate stays far from that of the baseline.
-const Rate = "rate"
-
-// LockWait is the cause of a tolerated finding about a long wait for a free lock.
-const LockWait = "lock-wait"
-
-// NewAddress begins the cause of a tolerated finding about a failure after a server has moved.
-const NewAddress = "new-address"
+// The beginnings of the causes of damage that violates no property.
+const (
+	Copies     = "copies"      // each run of the probe makes the servers send a request twice
+	Rate       = "rate"        // the rate of a periodic request stays far from that of the baseline
+	LockWait   = "lock-wait"   // a client has waited long for a free lock
+	NewAddress = "new-address" // a run fails after a server has moved
+)
 
 // Checks are what the checks and the episodes of one run need to know of its test.
 type Checks struct {

@@ -196,7 +196,7 @@ func (t Test) planEpisodes(r *Recipe, earlier uint64) {
 	}
 }
 
-// beforeSilence is the series that runs with silent connections follow. What those find is tolerated, so failures come
+// beforeSilence is the series that runs with silent connections follow. What those find is a doubt, so failures come
 // first. With only a probe, the fault matrix has already looked for them.
 func (t Test) beforeSilence() Episodes {
 	if t.Kind == ProbeOnly {

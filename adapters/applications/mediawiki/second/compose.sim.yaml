@@ -6,4 +6,5 @@ services:
     x-sim: {role: probe}
 x-sim:
   version: 1
+  accept: [silent-connection] # its calls to the database have no timeout
   images: [buildah]

@@ -62,14 +62,14 @@ func (f *Finds) Finish(rep *engine.HuntReport) (first error) {
 		}
 	}
 	first = cmp.Or(first, f.saveCells(rep))
-	for i := range rep.Coverage.Tolerated {
-		first = cmp.Or(first, f.saveTolerated(&rep.Coverage.Tolerated[i]))
+	for i := range rep.Coverage.Damage {
+		first = cmp.Or(first, f.saveDamage(&rep.Coverage.Damage[i]))
 	}
 	return first
 }
 
-// saveTolerated writes the plan that shows such a failure, if that is at hand.
-func (f *Finds) saveTolerated(x *run.Tolerated) error {
+// saveDamage writes the plan that shows some damage, if that is at hand.
+func (f *Finds) saveDamage(x *run.Damage) error {
 	if x.Plan == nil {
 		return nil
 	}
@@ -79,7 +79,7 @@ func (f *Finds) saveTolerated(x *run.Tolerated) error {
 	if err != nil {
 		return err
 	}
-	file, err := f.storeExtra(x.Seed, "tolerated", x.Cause, text)
+	file, err := f.storeExtra(x.Seed, "doubt", x.Cause, text)
 	if err != nil {
 		return err
 	}

@@ -51,7 +51,7 @@ func (f *Finds) store(seed uint64, plan []byte) (file string, err error) {
 	}
 }
 
-// storeExtra is store for the plan of a further cause or of a tolerated failure. Its name ends with its kind and a hash of the cause.
+// storeExtra is store for the plan of a further cause or of a doubt. Its name ends with its kind and a hash of the cause.
 func (f *Finds) storeExtra(seed uint64, kind, cause string, plan []byte) (file string, err error) {
 	for n := 1; ; n++ {
 		name := fmt.Sprintf("%s-%d-%s-%.3x.yaml", numbered(f.Subject.Name, n), seed, kind, sha256.Sum256([]byte(cause)))

@@ -119,10 +119,10 @@ func TestOnlyDigestsAreLeftOutOfTheComparison(t *testing.T) {
 	}
 }
 
-func TestThePlanOfAToleratedFailureReplacesNoOther(t *testing.T) {
+func TestThePlanOfADoubtReplacesNoOther(t *testing.T) {
 	_, f := saved(t, t.TempDir(), 3)
-	for _, c := range []struct{ plan, want string }{{"x", "a-1-tolerated-"}, {"y", "a.2-1-tolerated-"}, {"x", "a-1-tolerated-"}} {
-		file, err := f.storeExtra(1, "tolerated", "a cause", []byte(c.plan))
+	for _, c := range []struct{ plan, want string }{{"x", "a-1-doubt-"}, {"y", "a.2-1-doubt-"}, {"x", "a-1-doubt-"}} {
+		file, err := f.storeExtra(1, "doubt", "a cause", []byte(c.plan))
 		if err != nil || !strings.HasPrefix(filepath.Base(file), c.want) || string(contentOf(file)) != c.plan {
 			t.Errorf("the plan %s is not in %s…: got %s and the error %v", c.plan, c.want, file, err)
 		}

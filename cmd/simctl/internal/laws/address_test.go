@@ -11,6 +11,7 @@ import (
 	"distsim/faults"
 	"distsim/internal/advice"
 	"distsim/internal/dev/sweep"
+	"distsim/internal/doubt"
 	"distsim/internal/evidence"
 	"distsim/internal/hunt"
 	"distsim/internal/plan/matrix"
@@ -40,31 +41,34 @@ func runCell(t *testing.T, test hunt.Test, name string, want matrix.Result) *run
 }
 
 // A bug that needs only the restart is a failure, and its plan has no new address.
-func TestSweepAStaleAddressIsAWarningWithAPlan(t *testing.T) {
+func TestSweepAStaleAddressIsADoubtWithAPlan(t *testing.T) {
 	sweep.Only(t)
 	test := moving().open(t, "resolves-once", "stays-drained")
 	r := runCell(t, test, "new address of prices", matrix.Failed)
 	if len(r.Plan.Faults) != 1 || r.Plan.Faults[0].Fault.Kind() != "terminate" || len(r.Further) > 0 {
 		t.Errorf("got the faults %v and %d further failures, want only terminate", r.Plan.Faults, len(r.Further))
 	}
-	warnings := r.Coverage.Tolerated
-	if len(warnings) != 1 || len(r.Coverage.Matrix.With(matrix.Warned)) != 1 || !strings.Contains(warnings[0].Text, "front still calls the old one") {
-		t.Fatalf("got the warnings %v", warnings)
+	damage := r.Coverage.Damage
+	if len(damage) != 1 || len(r.Coverage.Matrix.With(matrix.Warned)) != 1 || !strings.Contains(damage[0].Text, "front still calls the old one") {
+		t.Fatalf("got the damage %v", damage)
 	}
-	if plan := *warnings[0].Plan; len(plan.Faults) != 1 || !mustRun(t, test, plan).Verdict().Broken() {
+	if got := r.Coverage.Raised(); !got.Has(doubt.StaleAddress) {
+		t.Errorf("got the doubts %v", got)
+	}
+	if plan := *damage[0].Plan; len(plan.Faults) != 1 || !mustRun(t, test, plan).Verdict().Broken() {
 		t.Errorf("the plan has the faults %v; want one, and a failure", plan.Faults)
 	}
 }
 
-func TestSweepAHangAfterAMoveIsAWarning(t *testing.T) {
+func TestSweepAHangAfterAMoveIsADoubt(t *testing.T) {
 	sweep.Only(t)
 	impatient := setting{apply: func(c simtest.Config) simtest.Config {
 		c.Hang = time.Second
 		return c
 	}}
 	r := runCell(t, moving().openWith(t, impatient, "spins-after-move"), "new address of stock", matrix.Warned)
-	if warnings := r.Coverage.Tolerated; len(warnings) != 1 || !strings.Contains(warnings[0].Text, "is in a busy loop") {
-		t.Errorf("got the warnings %v", warnings)
+	if damage := r.Coverage.Damage; len(damage) != 1 || !strings.Contains(damage[0].Text, "is in a busy loop") {
+		t.Errorf("got the damage %v", damage)
 	}
 }
 
@@ -86,7 +90,7 @@ func isMovedStock(w *sim.World, id sim.NodeID) bool {
 	return m != nil && m.Service == "stock" && m.Moves > 0
 }
 
-func TestSweepAStepThatNeverEndsAfterAMoveIsAWarning(t *testing.T) {
+func TestSweepAStepThatNeverEndsAfterAMoveIsADoubt(t *testing.T) {
 	sweep.Only(t)
 	test := observed(t, func(w *sim.World, id sim.NodeID) {
 		if isMovedStock(w, id) {
@@ -94,8 +98,8 @@ func TestSweepAStepThatNeverEndsAfterAMoveIsAWarning(t *testing.T) {
 		}
 	})
 	r := runCell(t, test, "new address of stock", matrix.Warned)
-	if warnings := r.Coverage.Tolerated; len(warnings) != 1 || !strings.Contains(warnings[0].Text, "no progress") {
-		t.Errorf("got the warnings %v", warnings)
+	if damage := r.Coverage.Damage; len(damage) != 1 || !strings.Contains(damage[0].Text, "no progress") {
+		t.Errorf("got the damage %v", damage)
 	}
 }
 
@@ -144,7 +148,7 @@ func TestSweepAStaleAddressFailsATestThatListsRecreate(t *testing.T) {
 }
 
 // Nor does the progress of its baseline show the failures that distsim causes in order to measure it.
-func TestSweepAnAddressThatExpiresIsNoWarning(t *testing.T) {
+func TestSweepAnAddressThatExpiresIsNoDoubt(t *testing.T) {
 	sweep.Only(t)
 	test := moving().open(t)
 	var last string
@@ -152,7 +156,7 @@ func TestSweepAnAddressThatExpiresIsNoWarning(t *testing.T) {
 	if !strings.Contains(last, "simulated") || strings.Contains(last, "has failed") {
 		t.Errorf("the progress ends with %q", last)
 	}
-	if warnings := runCell(t, test, "new address of stock", matrix.Passed).Coverage.Tolerated; len(warnings) > 0 {
-		t.Errorf("got the warnings %v", warnings)
+	if damage := runCell(t, test, "new address of stock", matrix.Passed).Coverage.Damage; len(damage) > 0 {
+		t.Errorf("got the damage %v", damage)
 	}
 }

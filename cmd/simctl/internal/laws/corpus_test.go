@@ -8,6 +8,7 @@ import (
 
 	"distsim/checker/service"
 	"distsim/internal/advice"
+	"distsim/internal/doubt"
 	"distsim/sim"
 	"distsim/sim/guest"
 	"distsim/sim/simtest"
@@ -56,7 +57,7 @@ func fromGo() []subject {
 			bug{Name: "awaits-reply", Cause: "calls-end: GET /submit is never answered", Fatal: true, Exempt: "a program cannot know that its connection is half-open"},
 			bug{Name: "awaits-events", Cause: "recovers: the probe fails: cannot submit: … Not Found", Fatal: true, Exempt: "a program cannot know that its connection is half-open"},
 			bug{Name: "drains-pool", Cause: "recovers: the probe fails: cannot submit: … Too Many Requests", Fatal: true, HiddenBy: "no pool with a constant size of 2 to 15 connections was found"},
-			bug{Name: "adds-handler", HiddenBy: "so work may be done twice"},
+			bug{Name: "adds-handler", Doubt: doubt.RepeatedWork},
 		),
 		inGo("queued", queued).without("client-crashes"),
 		{name: "journal", audience: advice.GoTest, define: journal, Bugs: []bug{

@@ -12,9 +12,9 @@ import (
 	"distsim/internal/describe/story"
 	"distsim/internal/dev/semanticstest"
 	"distsim/internal/dev/sweep"
+	"distsim/internal/doubt"
 	"distsim/internal/hunt"
 	"distsim/internal/plan/matrix"
-	"distsim/internal/plan/recovery"
 	"distsim/internal/run"
 	"distsim/internal/semantics"
 	"distsim/sim"
@@ -46,16 +46,14 @@ func batchWith(test hunt.Test, column matrix.Column) faults.Plan {
 	return seeded(int(cells[i].Seed))
 }
 
-func isOfRate(x run.Tolerated) bool { return strings.HasPrefix(x.Cause, recovery.Rate) }
-
 // This is the control of the tests below.
 func TestSweepACorrectInboxPassesEveryCell(t *testing.T) {
 	test := openInbox(t)
 	report := hunted(t, test, 1, int(test.Control(nil).Matrix.Seeds()))
 	passes(t, report)
 	summary := strings.Join(report.Test.Summary, "\n")
-	if m := report.Coverage.Matrix; len(m.With(matrix.Passed)) != len(m.Cells) || slices.ContainsFunc(report.Coverage.Tolerated, isOfRate) {
-		t.Errorf("a cell has not passed, or a rate is odd:\n%s", summary)
+	if m := report.Coverage.Matrix; len(m.With(matrix.Passed)) != len(m.Cells) {
+		t.Errorf("a cell has not passed:\n%s", summary)
 	}
 	if !strings.Contains(summary, "no pool with a constant size of 2 to 15 connections was found") {
 		t.Errorf("the summary lacks the limit for pools:\n%s", summary)
@@ -113,13 +111,17 @@ func TestSweepTheMatrixDrainsTheLargePoolOfTheInbox(t *testing.T) {
 	}
 }
 
-func TestSweepADoubledHandlerOfTheInboxIsWarnedOf(t *testing.T) {
+func TestSweepADoubledHandlerOfTheInboxIsADoubt(t *testing.T) {
 	test := openInbox(t, "adds-handler", "scans")
-	warnings := mustRun(t, test, batchWith(test, matrix.Outage)).Coverage.Tolerated
-	if slices.ContainsFunc(warnings, func(x run.Tolerated) bool { return strings.HasPrefix(x.Cause, "rate: SCAN") }) {
-		t.Errorf("got the warnings %v; want none of SCAN, whose copies grow with the data", warnings)
+	seed := int(batchWith(test, matrix.Outage).Seed)
+	report := hunted(t, test, seed, seed)
+	if report.Exit() != 3 || !report.Doubts.Standing.Has(doubt.RepeatedWork) {
+		t.Errorf("got the exit status %d and the doubts %v", report.Exit(), report.Doubts.Standing)
 	}
-	if !slices.ContainsFunc(warnings, func(x run.Tolerated) bool { return x.Cause == "rate: PUSH" }) {
-		t.Errorf("got the warnings %v; want one of PUSH", warnings)
+	has := func(prefix string) bool {
+		return slices.ContainsFunc(report.Coverage.Damage, func(x run.Damage) bool { return strings.HasPrefix(x.Cause, prefix) })
+	}
+	if !has("copies: PUSH") || has("copies: SCAN") {
+		t.Errorf("got %v; want copies of PUSH, and none of SCAN, whose number grows with the data", report.Coverage.Damage)
 	}
 }

@@ -94,8 +94,8 @@ func TestSweepOnlyAMissedWakeupIsWarnedOf(t *testing.T) {
 	sweep.Only(t)
 	s := inGo("queued", queued)
 	warns := func(test hunt.Test, seed int) bool {
-		ofWait := func(x run.Tolerated) bool { return x.Cause == recovery.LockWait }
-		return slices.ContainsFunc(mustRun(t, test, seeded(seed)).Coverage.Tolerated, ofWait)
+		ofWait := func(x run.Damage) bool { return x.Cause == recovery.LockWait }
+		return slices.ContainsFunc(mustRun(t, test, seeded(seed)).Coverage.Damage, ofWait)
 	}
 	correct, buggy := s.open(t), s.open(t, "oversleeps")
 	for seed := 1; seed <= testlevel.Pick(t, 6, 6, 200); seed++ {

@@ -19,7 +19,7 @@ import (
 )
 
 // A bug that has struck is reported. Each bug of the corpus marks, unseen by the checks, the moment at which it does
-// lasting damage. That very seed must fail, or its summary must name the limit that hid it.
+// lasting damage. That very seed must fail or raise a doubt, or its summary must name the limit that hid it.
 //
 // The gate samples one seed of the thorough bugs, and of those that no seed finds. TestSweepBugsAreFound requires each bug to show its mark.
 func TestSweepABugThatHasStruckIsReported(t *testing.T) {
@@ -57,7 +57,11 @@ func reportsDamage(t *testing.T, test hunt.Test, b bug, seed int) (marked bool) 
 	if lasting < 0 || len(causesOf(r)) > 0 {
 		return len(marks) > 0
 	}
-	summary := strings.Join(hunted(t, test, seed, seed).Test.Summary, "\n")
+	report := hunted(t, test, seed, seed)
+	if report.Doubts.Standing.Has(b.Doubt) {
+		return true
+	}
+	summary := strings.Join(report.Test.Summary, "\n")
 	if b.HiddenBy == "" || !strings.Contains(summary, b.HiddenBy) {
 		mark := marks[lasting]
 		t.Errorf("seed %d passes at %v, although the bug has struck on %v at %v:\n%s", seed, r.End, mark.Node, mark.At, summary)

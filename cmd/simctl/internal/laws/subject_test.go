@@ -9,6 +9,7 @@ import (
 
 	"distsim/internal/advice"
 	"distsim/internal/dev/testlevel"
+	"distsim/internal/doubt"
 	"distsim/internal/hunt"
 	"distsim/sim"
 	"distsim/sim/simtest"
@@ -32,7 +33,7 @@ type subject struct {
 // A bug is on if the variable BUGS has its name.
 type bug struct {
 	Name  string
-	Cause string // as known.txt would have it; "": no seed fails, for the reason in HiddenBy or Exempt
+	Cause string // as known.txt would have it; "": no seed fails, for the reason in Doubt, HiddenBy or Exempt
 
 	Site   string // bugs of one site exclude each other; "": a site of its own
 	From   int    // the first seed of the search for it, if the first rounds of the schedule miss it
@@ -44,6 +45,8 @@ type bug struct {
 	Derived  string // the key in derivations, if the program cannot print the mark
 	Exempt   string // why it has no mark
 	HiddenBy string `yaml:"hidden_by"` // a limit that may hide its damage, as a phrase of the seed's summary
+
+	Doubt doubt.Name // that its damage raises, in place of a violation
 }
 
 // goesWith reports whether another bug can show while b is on.
@@ -60,7 +63,10 @@ func (s *subject) bugs(t *testing.T) []bug { return testlevel.Cases(t, 1, s.Bugs
 
 func (s *subject) config(t *testing.T, bugs ...string) (simtest.Config, func(*sim.World)) {
 	t.Helper()
-	return s.define(t, strings.Join(bugs, " "))
+	cfg, build := s.define(t, strings.Join(bugs, " "))
+	// Some services, such as inbox and observed-raft, wait without a timeout. The setting dropped-connections tests that.
+	cfg.Accept = append(slices.Clip(cfg.Accept), "silent-connection")
+	return cfg, build
 }
 
 // open returns the test of the service with some bugs.

@@ -17,6 +17,7 @@ import (
 	"distsim/faults"
 	"distsim/internal/advice"
 	"distsim/internal/dev/semanticstest"
+	"distsim/internal/doubt"
 	"distsim/internal/hunt"
 	"distsim/internal/report/cause"
 	"distsim/internal/run"
@@ -216,25 +217,26 @@ func TestRecoveryIsComparedWithTheBaseline(t *testing.T) {
 			wantCauses(t, r, c.want)
 			check(t, fmt.Sprint(r.Findings), c.detail)
 			r = runPlan(t, withChores(t, c.work), withOutage(c.outage))
-			if wantCauses(t, r); len(r.Coverage.Tolerated) > 0 {
-				t.Errorf("the correct service has the warnings %v", r.Coverage.Tolerated)
+			if wantCauses(t, r); len(r.Coverage.Damage) > 0 {
+				t.Errorf("the correct service has the damage %v", r.Coverage.Damage)
 			}
 		})
 	}
 }
 
-func TestARateThatStaysLowIsTolerated(t *testing.T) {
-	for mode, want := range map[string]string{"bug": "without faults they have it 48 times", "": "!tolerated"} {
+func TestARateThatStaysLowIsADoubt(t *testing.T) {
+	for mode, want := range map[string]string{"bug": "without faults they have it 48 times", "": "!without faults they have it"} {
 		r := runPlan(t, withChores(t, "backoff", mode), withOutage(time.Minute))
 		wantCauses(t, r)
-		check(t, strings.Join(r.Coverage.Lines(), "\n"), want)
+		check(t, fmt.Sprint(doubt.Judge(r.Coverage.Raised(), nil, nil).Standing), want)
 	}
 }
 
-func TestAFallbackThatSucceedsIsTolerated(t *testing.T) {
+func TestAFallbackThatSucceedsIsNoDamage(t *testing.T) {
 	r := runPlan(t, withChores(t, "fallback"), withOutage(time.Minute))
-	wantCauses(t, r)
-	check(t, strings.Join(r.Coverage.Lines(), "\n"), "`GET /status` 48 times")
+	if wantCauses(t, r); len(r.Coverage.Damage) > 0 {
+		t.Errorf("got the damage %v", r.Coverage.Damage)
+	}
 }
 
 func TestRequestsWithARandomWordAreNotAwaited(t *testing.T) {

@@ -54,7 +54,7 @@ var passenger = guest.Func(func() {
 	})
 })
 
-func TestAMissedWakeupIsToleratedWithAPlan(t *testing.T) {
+func TestAMissedWakeupIsANoteWithAPlan(t *testing.T) {
 	replay(t, simtest.Config{}, backends()) // it skips the test where Node would panic
 	hold := faults.Entry{Fault: faults.HoldConnection{Connection: faults.Connection{Contains: "await"}}, For: 4 * time.Second}
 	for mode, want := range map[string]string{"bug": "for a free lock", "correct": "!for a free lock"} {
@@ -71,9 +71,9 @@ func TestAMissedWakeupIsToleratedWithAPlan(t *testing.T) {
 		}
 		r := runPlan(t, test, faults.Plan{Version: faults.Version, Seed: 1, Semantics: faults.Semantics, Faults: []faults.Entry{hold}})
 		wantCauses(t, r)
-		check(t, strings.Join(r.Coverage.Lines(), "\n"), want)
-		for _, warning := range r.Coverage.Tolerated {
-			check(t, strings.Join(runPlan(t, test, *warning.Plan).Coverage.Lines(), "\n"), warning.Text)
+		check(t, strings.Join(r.Coverage.Cautions(), "\n"), want)
+		for _, wait := range r.Coverage.Damage {
+			check(t, strings.Join(runPlan(t, test, *wait.Plan).Coverage.Cautions(), "\n"), wait.Text)
 		}
 	}
 }

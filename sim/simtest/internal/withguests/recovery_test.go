@@ -323,14 +323,14 @@ func TestAStoppedPollIsTold(t *testing.T) {
 	check(t, fmt.Sprint(recorded.Stories()[0].Steps), "the poller gives up", "about when the request was next due")
 }
 
-func TestAToleratedFailureHasAPlanThatFails(t *testing.T) {
+func TestASilentConnectionIsADoubtWithAPlanThatFails(t *testing.T) {
 	const want = "keeps-working: GET poll is no longer sent"
 	test := gated(t, true, nil, "waits")
-	tolerated := runSeed(t, test, randomSeed(1, test)).Coverage.Tolerated
-	if len(tolerated) != 1 || tolerated[0].Cause != want {
-		t.Fatalf("got %+v, want only %q", tolerated, want)
+	c := runSeed(t, test, randomSeed(1, test)).Coverage
+	if len(c.Damage) != 1 || c.Damage[0].Cause != want || !doubt.Judge(c.Raised(), nil, nil).Standing.Has(doubt.SilentConnection) {
+		t.Fatalf("got %+v and the doubts %v, want only %q", c.Damage, c.Raised(), want)
 	}
-	wantCauses(t, runPlan(t, test, *tolerated[0].Plan), want)
+	wantCauses(t, runPlan(t, test, *c.Damage[0].Plan), want)
 }
 
 func TestAnExceptionFailsUnlessItIsAccepted(t *testing.T) {

@@ -15,14 +15,13 @@ import (
 	"distsim/internal/guests"
 	"distsim/internal/plan/recovery"
 	"distsim/internal/plan/settings"
-	"distsim/internal/text/english"
 	"distsim/internal/text/phrase"
 	"distsim/sim"
 )
 
-// Tolerated is a finding outside what the test has asked for, which many correct services have by design: a wait on a
-// connection that has gone silent or on a free lock, a call to a stale address, or a rate of requests that stays unusual.
-type Tolerated struct {
+// Damage is what faults have left behind without violating a property of the test: a service that does not recover from a
+// silent connection or a new address, work that is done twice or too seldom, or a long wait for a free lock.
+type Damage struct {
 	Cause string `json:"cause"`
 	Runs  int    `json:"runs"`
 
@@ -34,9 +33,9 @@ type Tolerated struct {
 	Replay string       `json:"-"`              // the command for that file
 }
 
-func (c *Coverage) tolerate(all ...Tolerated) {
+func (c *Coverage) addDamage(all ...Damage) {
 	for _, x := range all {
-		known := entry(&c.Tolerated, 0, func(k *Tolerated) bool { return k.Cause == x.Cause }, Tolerated{Cause: x.Cause})
+		known := entry(&c.Damage, 0, func(k *Damage) bool { return k.Cause == x.Cause }, Damage{Cause: x.Cause})
 		if runs := known.Runs + x.Runs; known.Runs == 0 || x.Seed < known.Seed {
 			*known = x
 			known.Runs = runs
@@ -44,19 +43,34 @@ func (c *Coverage) tolerate(all ...Tolerated) {
 			known.Runs = runs
 		}
 	}
-	slices.SortFunc(c.Tolerated, func(a, b Tolerated) int { return cmp.Or(cmp.Compare(a.Seed, b.Seed), cmp.Compare(a.Cause, b.Cause)) })
+	slices.SortFunc(c.Damage, func(a, b Damage) int { return cmp.Or(cmp.Compare(a.Seed, b.Seed), cmp.Compare(a.Cause, b.Cause)) })
 }
 
-// lines are those of a summary.
-func (x Tolerated) lines(runs int) []string {
-	text := x.Text
-	if runs > 1 {
-		text = fmt.Sprintf("in %s, first in seed %d: %s", english.Plural(x.Runs, "run"), x.Seed, text)
+// kind is the beginning of its cause, or "" after a silent connection, whose cause is that of a violation.
+func (x Damage) kind() string {
+	kind, _, _ := strings.Cut(x.Cause, ":")
+	if !slices.Contains([]string{recovery.Copies, recovery.Rate, recovery.LockWait, recovery.NewAddress}, kind) {
+		return ""
 	}
-	if x.Replay == "" {
-		return []string{text}
+	return kind
+}
+
+// Doubt keeps a test from passing if the damage lasts. The wait for a lock has ended, so that is only a note.
+func (x Damage) Doubt() doubt.Doubt {
+	d := doubt.Doubt{Text: x.Text, Runs: x.Runs, Seed: x.Seed, Replay: x.Replay}
+	switch x.kind() {
+	case recovery.Copies:
+		d.Name, d.Remedy = doubt.RepeatedWork, "look for a handler or a job that each reconnect registers again"
+	case recovery.Rate:
+		d.Name, d.Remedy = doubt.ChangedRate, "look for a job that a reconnect starts again, or a backoff that is never reset"
+	case recovery.NewAddress:
+		d.Name, d.Remedy = doubt.StaleAddress, "let the callers resolve a server's name again when they reconnect"
+	case recovery.LockWait:
+		d.Name = doubt.Note
+	default:
+		d.Name, d.Remedy = doubt.SilentConnection, "give each call a timeout, and each idle connection a heartbeat"
 	}
-	return []string{text, "replay: " + x.Replay}
+	return d
 }
 
 // judgeExceptions enters those of the run, if they fail it. They do in a seed of a test that has no other failure and does
@@ -102,8 +116,8 @@ func exceptionViolation(x guests.Exception) sim.Violation {
 	return v
 }
 
-// tolerateLockWait notes the longest wait for a free lock, in a run with guests that passes a checker of locks.
-func (t *attempt) tolerateLockWait(r *Result) {
+// noteLockWait notes the longest wait for a free lock, in a run with guests that passes a checker of locks.
+func (t *attempt) noteLockWait(r *Result) {
 	ofLocks := func(p Property) bool {
 		return slices.Contains([]string{"tokens-increase", "lock-available", "exclusive-leases", "one-holder"}, p.Name)
 	}
@@ -117,11 +131,11 @@ func (t *attempt) tolerateLockWait(r *Result) {
 	a, release, plan := wait.Acquire, wait.Release, r.Plan.Clone()
 	text := fmt.Sprintf("%v waited %s for a free lock while no fault was active: it asked at %s, %v released the lock at %s, and the call returned at %s; look for a missed wakeup",
 		sim.Client(a.ID.Client), phrase.Seconds(wait.Length), phrase.Seconds(a.InvokedAt), sim.Client(release.ID.Client), phrase.Seconds(release.ReturnedAt), phrase.Seconds(a.ReturnedAt))
-	r.Coverage.tolerate(Tolerated{Cause: recovery.LockWait, Runs: 1, Seed: t.plan.Seed, Text: nodenames.Of(r.Trace).In(text), Plan: &plan})
+	r.Coverage.addDamage(Damage{Cause: recovery.LockWait, Runs: 1, Seed: t.plan.Seed, Text: nodenames.Of(r.Trace).In(text), Plan: &plan})
 }
 
 // trySilence follows some seeds with runs in which connections go silent for good, unless the test has that fault anyway.
-// Most libraries have no timeout by default, so what they find is tolerated.
+// The test has not asked for it, so what they find is a doubt, and no violation.
 func (t *Trial) trySilence() {
 	a, model := t.last, &t.system.Model
 	looks := t.opt.Records || t.opt.Property != "" || t.opt.Observer != nil
@@ -165,7 +179,7 @@ func (t *Trial) runSilent(at recovery.Silence) {
 			fact := strings.Replace(f.Evidence.Fact, " is never answered", ", or a path below that", 1) // the name of a cause has only its beginning
 			text := nodenames.Of(r.Trace).In("if "+lastDropped(r.Plan)+" goes silent for good, as behind a broken proxy, "+f.Headline) + ": " + fact
 			text = strings.TrimSuffix(text, ": ") + advice.FailOnSilence.After("; ", t.settings.Audience)
-			t.last.tolerated = append(t.last.tolerated, Tolerated{Cause: f.Property + ": " + f.Evidence.Fact, Runs: 1, Seed: t.plan.Seed, Text: text, Plan: &r.Plan})
+			t.last.damage = append(t.last.damage, Damage{Cause: f.Property + ": " + f.Evidence.Fact, Runs: 1, Seed: t.plan.Seed, Text: text, Plan: &r.Plan})
 			return
 		}
 	}
