@@ -22,7 +22,7 @@ type builds struct {
 
 // AddBuild gives a machine another build under a name that it has not used: an
 // older or newer version of its program, for Upgrade. The machine goes on with the
-// one it has.
+// one it has. A test in which no run starts the build is inconclusive.
 func (w *World) AddBuild(id NodeID, name string, build func() Node) {
 	m := w.mustMachine(id)
 	assert(build != nil, "build %s of %v has no function", name, id)
@@ -32,6 +32,7 @@ func (w *World) AddBuild(id NodeID, name string, build func() Node) {
 	}
 	assert(!slices.Contains(m.names(), name), "%v has two builds called %s", id, name)
 	m.builds.all = append(m.builds.all, namedBuild{name, build})
+	w.startup.Builds = append(w.startup.Builds, name)
 	w.noteBuild(id, build)
 }
 

@@ -9,11 +9,11 @@ import (
 // A gap is a stretch of time in which no operation succeeds and no fault begins or ends. Package internal/check/outage
 // decides which gaps are outages.
 
-// endGap must come just before a success, or a change of the faults.
-func (w *World) endGap(served bool) {
+// endGap must come just before the success of a client, or with 0 before a change of the faults.
+func (w *World) endGap(served NodeID) {
 	g := &w.startup.Gap
 	if g.Watch != nil && int64(w.now)-g.From > g.Least {
-		g.Watch(served)
+		g.Watch(uint32(served))
 	}
 	g.From, g.Begun = int64(w.now), true
 }
@@ -22,7 +22,7 @@ func (w *World) endGap(served bool) {
 func (w *World) suspendGaps() (resume func()) {
 	g, watch := &w.startup.Gap, w.startup.Gap.Watch
 	if watch != nil {
-		watch(false)
+		watch(0)
 	}
 	g.Watch = nil
 	return func() { g.Watch = watch }
@@ -30,7 +30,7 @@ func (w *World) suspendGaps() (resume func()) {
 
 // changeFaults must come just before a fault begins or ends.
 func (w *World) changeFaults() {
-	w.endGap(false)
+	w.endGap(0)
 	w.health.changed = max(w.health.changed, w.now)
 }
 

@@ -67,7 +67,7 @@ func (s *Sweep) raised(bar run.Bar) doubt.List {
 	} else if !s.Replay && !s.Calm {
 		all = c.AllDoubts(bar)
 	}
-	if s.Checker && c.Runs > 0 && c.Operations == 0 && !s.Expected && !s.Replay {
+	if (s.Checker || c.NeedsOperations) && c.Runs > 0 && c.Operations == 0 && !s.Expected && !s.Replay {
 		d := doubt.New(doubt.NoOperations, advice.RecordOperations.For(c.Audience), "no operation was recorded")
 		all.Add(d.With(" in %s, so the checker had nothing to check", english.Plural(c.Runs, "run")))
 	}

@@ -33,7 +33,7 @@ type Coverage struct {
 	Outcomes     *Outcomes `json:"outcomes,omitempty"`      // of the operations; nil: some were stored by a version that did not count them
 	NeedsSuccess bool      `json:"needs_success,omitempty"` // some operation must succeed; see Vacuous
 
-	NeedsOperations bool `json:"needs_operations,omitempty"` // a test has a checker of its history
+	NeedsOperations bool `json:"needs_operations,omitempty"` // a test has a checker of its history, or is about its outages
 	Guests          bool `json:"guests,omitempty"`           // some run has had any
 
 	// NeverServedAgain counts the runs of handlers that pass, but end with an outage: after a generated fault no operation
@@ -102,7 +102,7 @@ func (t *attempt) coverage(h []history.Op) *Coverage {
 	n := history.Count(h)
 	c := &Coverage{Runs: 1, Operations: len(h), Outcomes: &Outcomes{n.OK, n.Failed, n.Unknown}, Audience: t.settings.Audience}
 	c.NeedsSuccess = !t.accepts(doubt.NoSuccess) && (t.setup.Judge != nil || len(h) > 0)
-	c.NeedsOperations, c.Guests = t.system.Own && t.setup.Judge != nil, len(t.world.Internals().Guests()) > 0
+	c.NeedsOperations, c.Guests = t.system.Own && t.setup.Judge != nil || t.system.Service.isDemanded(), len(t.world.Internals().Guests()) > 0
 	c.ofGuests(t.world, h, t.result.Auditor, t.result.SetupClient)
 	c.Episodes = len(t.checks.Episodes)
 	if name := t.facts().RecipeName; name != "" {
@@ -128,6 +128,9 @@ func (t *attempt) coverage(h []history.Op) *Coverage {
 	}
 	if t.outages != nil && len(h) > 0 {
 		c.Service = outage.ServiceOf(h, t.outages.Longest, t.plan.Seed)
+		if t.system.Service.isDemanded() && t.complete {
+			c.Service.Served, c.Service.Unfinished, c.Service.UnfinishedSeed = t.outages.Served, t.outages.Unfinished, t.plan.Seed
+		}
 	}
 	c.Overlapped = overlapped(h)
 	c.marks(t.world, t.system.Marks)

@@ -76,6 +76,9 @@ func (c *Coverage) AllDoubts(bar Bar) doubt.List {
 	if len(c.Faults) > 0 && sum(c.Faults, anyKind).Struck == 0 && !all.Has(doubt.NoFaults) {
 		all.Add(doubt.New(doubt.NoFaults, advice.LetFaultsStrike.For(c.Audience), "the test lists faults, but none took effect"))
 	}
+	if d, found := c.unfinishedOutage(); found {
+		all.Add(d)
+	}
 	if n := c.NeverServedAgain; n > 0 && bar.outages*n >= c.Runs {
 		d := doubt.New(doubt.NeverServedAgain, advice.CheckLiveness.For(c.Audience), "the service often never served again after a fault, so those runs tested little")
 		all.Add(d.With(" (%s of %s)", english.Thousands(n), english.Amount(c.Runs, "run")))

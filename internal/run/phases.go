@@ -74,8 +74,8 @@ func (t *attempt) quiet() bool {
 		}
 		t.overtime.healed = t.world.Now()
 	}
-	length := t.system.Quiet + t.facts().Patience + t.workloadTime()
-	ok := t.checkRecovery() && t.runClients(t.overtime.healed+sim.Time(length)) && t.finishClients()
+	length, records := t.system.Quiet+t.facts().Patience+t.workloadTime(), t.world.Trace().Len
+	ok := t.checkRecovery() && t.runClients(t.overtime.healed+sim.Time(length)) && t.finishClients(records)
 	if ok && t.plan.FullRecovery {
 		ok = t.world.RunUntil(max(t.world.Now(), t.overtime.healed+sim.Time(t.system.Quiet)))
 	}

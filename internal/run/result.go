@@ -10,6 +10,7 @@ import (
 	"distsim/faults"
 	"distsim/internal/check/lookahead"
 	"distsim/internal/check/mistakes"
+	"distsim/internal/check/outage"
 	"distsim/internal/check/visualize"
 	"distsim/internal/describe/nodenames"
 	"distsim/internal/doubt"
@@ -309,6 +310,7 @@ func (t *attempt) property(name string, findings []Finding) Property {
 		}
 	}
 	unexercised := slices.Contains(t.result.judged, name) || slices.Contains(t.world.Internals().State().Idle, name)
+	unexercised = unexercised || name == outage.Property && t.world.Invoked() == 0
 	p.Vacuous = p.Finding == nil && unexercised && !slices.Contains(t.result.exercised, name)
 	return p
 }

@@ -1,6 +1,7 @@
 package run
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
@@ -25,7 +26,7 @@ func (t *attempt) raiseDoubts(r *Result) {
 	c := r.Coverage
 	c.Accepted = t.system.Accept.With(t.opt.Accept...)
 	all := slices.Clone(c.Doubts)
-	all.Add(slices.Concat(t.system.Doubts, t.monitor.watch.Doubts, t.facts().Doubts, r.doubts, t.doubtsOfGuests(c))...)
+	all.Add(slices.Concat(t.system.Doubts, t.monitor.watch.Doubts, t.facts().Doubts, r.doubts, t.doubtsOfGuests(c), t.doubtsOfOutages(r))...)
 	all.Add(r.notesOnSource()...)
 	if t.system.Own {
 		all.Add(t.unexercised(r)...)
@@ -95,6 +96,7 @@ func (t *attempt) unexercised(r *Result) (all doubt.List) {
 	if t.system.World.Buggify > 0 && !state.AskedBuggify {
 		all.Add(doubt.New(doubt.UnusedChoice, "call env.Buggify in the code under test, or remove Config.Buggify", "no node has called env.Buggify during a fault phase"))
 	}
+	all.Add(t.unusedBuilds()...)
 	if state.Kit { // it has chosen its invariants for every protocol
 		return all
 	}
@@ -105,6 +107,18 @@ func (t *attempt) unexercised(r *Result) (all doubt.List) {
 	}
 	for _, name := range missingFields(machines) {
 		all.Add(doubt.New(doubt.IdleProperty, "check the guests' Views or State", "an invariant reads the field %q, but no guest has shown it", name))
+	}
+	return all
+}
+
+// unusedBuilds names those of World.AddBuild that no node has started.
+func (t *attempt) unusedBuilds() (all doubt.List) {
+	state := t.world.Internals().State()
+	for _, name := range state.Builds {
+		if !slices.Contains(state.StartedBuilds, name) {
+			remedy := fmt.Sprintf(`add "upgrade" to Config.Faults.Kinds and %q to Config.Faults.Builds, or put a faults.Upgrade into Config.Script`, name)
+			all.Add(doubt.New(doubt.UnusedBuild, remedy, "no run has started the build %s", name))
+		}
 	}
 	return all
 }

@@ -16,9 +16,15 @@ import (
 type Service struct {
 	Measure     bool          // fills in Coverage.Service
 	MaxOutage   time.Duration // 0: any
+	Experiment  bool          // the test is there to measure its outages
 	Regions     regions.Map
 	ShortFaults bool // no fault may last for the whole fault phase, since the test has set Model.Most
 }
+
+// isDemanded reports whether the test is about its outages.
+func (s Service) isDemanded() bool { return s.MaxOutage > 0 || s.Experiment }
+
+func (t *attempt) isScripted() bool { return t.system.Own && t.system.Script != nil }
 
 // watchService sets up the regions and the watch of outages, in a world that has its nodes.
 func (t *attempt) watchService() error {
@@ -30,7 +36,8 @@ func (t *attempt) watchService() error {
 		return nil
 	}
 	needs := outage.Needs{Groups: faults.AnyOf(t.world.ServerCount()/2 + 1), Regions: t.losableRegions()}
-	if t.system.Progress != nil {
+	needs.Guessed, needs.Scripted, needs.Protected = t.system.Progress == nil, t.isScripted(), t.system.Model.Protected
+	if !needs.Guessed {
 		needs.Groups = t.coreGroups()
 	}
 	t.outages = outage.Start(t.world, needs, s.MaxOutage)

@@ -660,3 +660,11 @@ const (
 	//  - since: is masked unless it is public
 	PrivateValues Rule = 8
 )
+
+// The work of the clients, since version 9.
+const (
+	// ClientsAwaitTimers: clients without a success in the recovery phase, if a long timer is set or the test measures outages
+	//  - before: are cut off
+	//  - since: go on, unless there is a deadline
+	ClientsAwaitTimers Rule = 9
+)

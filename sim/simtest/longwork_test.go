@@ -134,6 +134,43 @@ func TestRuleClientsGoOn(t *testing.T) {
 	}
 }
 
+// The timers outlast both phases, which have 20 seconds.
+func TestRuleClientsAwaitTimers(t *testing.T) {
+	for _, timeout := range []time.Duration{21 * time.Second, 30 * time.Minute} {
+		ofClient := func(w *sim.World) {
+			w.AddClient(sim.Go(func(p *sim.Proc) {
+				p.Sleep(timeout)
+				p.Sleep(timeout / 2)
+			}))
+		}
+		ofServer := func(w *sim.World) {
+			w.AddServer(func() sim.Node { return &sleeper{timeout: timeout} })
+			w.AddClient(sim.Go(func(p *sim.Proc) { sim.Call[bool](p, sim.Server(1), drudgeRequest{}, 2*time.Hour) }))
+		}
+		for _, build := range []func(*sim.World){ofClient, ofServer} {
+			semanticstest.Sides(t, semantics.ClientsAwaitTimers, true, false, func(version int) bool {
+				return mustReplay(t, Config{}, seedUnder(version, 1), build).Result.Unfinished
+			})
+		}
+	}
+}
+
+// A sleeper answers after its timeout.
+type sleeper struct {
+	timeout time.Duration
+	asker   sim.ReplyTo
+}
+
+func (s *sleeper) Step(env *sim.Env, _ sim.NodeID, m sim.Message) {
+	switch m {
+	case drudgeRequest{}:
+		s.asker = env.ReplyTo()
+		env.Arm("awake", s.timeout)
+	case "awake":
+		env.Reply(s.asker, true)
+	}
+}
+
 func TestLimitsOfClientsThatGoOn(t *testing.T) {
 	endless := drudgery{requests: math.MaxInt, pause: time.Second}
 	unserved := func(w *sim.World) {

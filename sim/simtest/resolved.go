@@ -29,6 +29,7 @@ type resolved struct {
 	noFaults    bool // SIM_NO_FAULTS or --no-faults is set
 	listsFaults bool // its runs only measure the space of listed plans
 	summarized  bool // its runs are those of a test, which has a summary
+	varies      bool // it is one value of Vary
 
 	// Of a state machine.
 	drain    time.Duration // in place of Quiet, for the clients alone

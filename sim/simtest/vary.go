@@ -82,6 +82,7 @@ var rowsOfTests sync.Map
 type row struct {
 	value   string
 	passed  bool
+	verdict string          // of the last test that has not passed; "": the subtest has failed by itself, if at all
 	outages []outage.Outage // the longest of each run
 	service *outage.Service
 }
@@ -133,7 +134,7 @@ func tableOfRows(name string, rows []*row) *experiment.Table {
 		}
 		verdict := "PASS"
 		if !x.passed {
-			verdict, t.Failed = "FAIL", true
+			verdict, t.Failed = cmp.Or(x.verdict, "FAIL"), true
 		}
 		t.Rows = append(t.Rows, append(cells, verdict))
 	}

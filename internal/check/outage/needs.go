@@ -12,20 +12,33 @@ import (
 type Needs struct {
 	Groups  []faults.Group // so many of each, as for the liveness check
 	Regions []string       // or all servers outside one of these
+
+	Guessed   bool         // Groups is a majority only because the test does not say what it needs
+	Scripted  bool         // the test lists its faults
+	Protected []sim.NodeID // the service cannot do without these
 }
 
 // Since is from when on an outage of a service that needs all its nodes counts, or sim.Never while some fault is in force.
 func Since(w *sim.World) sim.Time {
 	servers := w.Servers()
 	all := Needs{Groups: faults.AnyOf(len(servers))}
-	if all.serving(w) == nil || slices.ContainsFunc(w.Clients(), func(id sim.NodeID) bool { return !reaches(w, id, servers) }) {
+	if len(all.serving(w)) == 0 || slices.ContainsFunc(w.Clients(), func(id sim.NodeID) bool { return !reaches(w, id, servers) }) {
 		return sim.Never
 	}
 	return sim.Time(w.Internals().FaultsChanged())
 }
 
-// serving lists the sides of the network that should serve now. There is none while a server or a link between two is impaired.
-func (n Needs) serving(w *sim.World) (sides [][]sim.NodeID) {
+// serving lists the sides of the network that should serve now.
+func (n Needs) serving(w *sim.World) [][]sim.NodeID {
+	return slices.DeleteFunc(sides(w), func(side []sim.NodeID) bool { return !n.allow(w, side) })
+}
+
+func (n Needs) allow(w *sim.World, servers []sim.NodeID) bool {
+	return n.enough(servers) || n.lostRegion(w, servers) != ""
+}
+
+// sides groups the healthy servers that are connected. There is no side while a server or a link between two is impaired.
+func sides(w *sim.World) (sides [][]sim.NodeID) {
 	for _, id := range w.Servers() {
 		switch w.Internals().Condition(uint32(id)) {
 		case kernel.Impaired:
@@ -46,10 +59,6 @@ func (n Needs) serving(w *sim.World) (sides [][]sim.NodeID) {
 			own, sides = len(sides), append(sides, nil)
 		}
 		sides[own] = append(sides[own], id)
-	}
-	sides = slices.DeleteFunc(sides, func(side []sim.NodeID) bool { return !n.enough(side) && n.lostRegion(w, side) == "" })
-	if len(sides) == 0 {
-		return nil
 	}
 	return sides
 }

@@ -9,7 +9,8 @@
 // queue at a disk and the usual loss of the network are no excuse.
 //
 // So these are no outages: a time in which only some clients or keys are served, one in which a server or a link between
-// servers is slow, lossy or cut in one direction, and one in which the faults keep changing.
+// servers is slow, lossy or cut in one direction, and one in which the faults keep changing. A Watch notes long waits of the
+// first two sorts, and counts some of them after all; see leftout.go and starved.go.
 package outage
 
 import (
@@ -19,6 +20,7 @@ import (
 	"time"
 
 	"distsim/internal/evidence"
+	"distsim/internal/kernel"
 	"distsim/internal/text/english"
 	"distsim/internal/text/phrase"
 	"distsim/sim"
@@ -47,21 +49,34 @@ func (o Outage) String() string {
 type Watch struct {
 	Longest Outage
 
+	Served     time.Duration // the longest that a success has ended
+	Unfinished time.Duration // the longest in which a client has given up, or that no success has followed
+
+	// Only a watch with a bound has these.
+	OneOfTwo, Impaired, Starved LeftOut
+	Survived                    []string // the regions of Needs without which an operation has begun and succeeded
+
 	world *sim.World
 	needs Needs
 	bound time.Duration // 0: none
 
-	open      []int // the operations that may reach into the current gap, as indexes of the history
-	seen      int   // how many of the history have been added to those
-	next      sim.Time
+	open      []int         // the operations that may reach into the current gap, as indexes of the history
+	seen      int           // how many of the history have been added to those
+	unserved  wait          // the longest outage since the last success
+	begun     time.Duration // when Check last saw a run without any success or fault
+	survival  int64         // the change of the faults that Survived is complete for
+	next      sim.Time      // look for an outage
+	nextOwn   sim.Time      // look for a starved client
+	fairness  fairness
 	violation *sim.Violation
 }
 
 // Start watches a world from now on. A bound of 0 is none.
 func Start(w *sim.World, needs Needs, bound time.Duration) *Watch {
-	x := &Watch{world: w, needs: needs, bound: bound}
-	w.Internals().State().Gap.Watch = x.measure
+	x := &Watch{world: w, needs: needs, bound: bound, survival: -1}
+	w.Internals().State().Gap.Watch = func(served uint32) { x.measure(sim.NodeID(served)) }
 	if bound > 0 {
+		x.fairness.served = map[int]time.Duration{}
 		w.AddInvariant(x)
 	}
 	return x
@@ -70,8 +85,11 @@ func Start(w *sim.World, needs Needs, bound time.Duration) *Watch {
 // Finish measures the outage in which the run ends, and stops watching.
 func (x *Watch) Finish() {
 	if gap := &x.world.Internals().State().Gap; gap.Watch != nil {
-		x.measure(false)
+		x.measure(0)
 		gap.Watch = nil
+	}
+	if !x.servedAfter(x.unserved) {
+		x.Unfinished = max(x.Unfinished, x.unserved.length())
 	}
 	if x.violation != nil {
 		x.world.Report(*x.violation)
@@ -83,16 +101,25 @@ func (*Watch) Name() string { return Property }
 
 // Check implements sim.Invariant. It ends a run soon after its bound is exceeded, and not only when the outage is over.
 func (x *Watch) Check(w *sim.World, _ sim.NodeID) *sim.Violation {
-	const looks = 16 // within one bound
-	if now, gap := w.Now(), &w.Internals().State().Gap; gap.Watch != nil && now-sim.Time(gap.From) > sim.Time(x.bound) && now >= x.next {
+	const looks, ownLooks = 16, 2 // within one bound
+	now, gap := w.Now(), &w.Internals().State().Gap
+	switch {
+	case gap.Watch == nil:
+	case !gap.Begun:
+		x.begun = time.Duration(now)
+	case now-sim.Time(gap.From) > sim.Time(x.bound) && now >= x.next:
 		x.next = now + sim.Time(x.bound/looks)
-		x.measure(false)
+		x.measure(0)
+	case now >= x.nextOwn:
+		x.nextOwn = now + sim.Time(x.bound/ownLooks)
+		x.seekStarved()
 	}
 	return x.violation
 }
 
-// measure looks for an outage in the time since the last success or change of the faults.
-func (x *Watch) measure(served bool) {
+// measure looks for an outage in the time since the last success or change of the faults. Its argument is the client whose
+// success ends that time, or 0.
+func (x *Watch) measure(served sim.NodeID) {
 	w := x.world
 	gap, h := &w.Internals().State().Gap, w.PeekHistory()
 	from, now := time.Duration(max(gap.From, w.Internals().FaultsChanged())), time.Duration(w.Now())
@@ -100,18 +127,69 @@ func (x *Watch) measure(served bool) {
 		x.open = append(x.open, x.seen)
 	}
 	x.open = slices.DeleteFunc(x.open, func(i int) bool { return i >= len(h) || h[i].Setup || endOf(&h[i], now) <= from })
-	if !gap.Begun || len(x.open) == 0 || now-max(from, h[x.open[0]].InvokedAt) <= x.Longest.Length {
+	if !gap.Begun || len(x.open) == 0 {
+		return
+	}
+	if now-max(from, h[x.open[0]].InvokedAt) > x.Served {
+		for _, servers := range x.needs.serving(w) {
+			x.count(x.longestWait(from, servers, reaches), servers, served)
+		}
+		x.measureLeftOut(from, served)
+	}
+	if x.bound == 0 || len(x.Survived) == len(x.needs.Regions) {
+		gap.Least = int64(x.Served)
+	} else if served != 0 {
+		x.noteSurvival(served)
+	}
+}
+
+// count enters an outage, in which some servers should have served.
+func (x *Watch) count(longest wait, servers []sim.NodeID, served sim.NodeID) {
+	length := longest.length()
+	switch {
+	case length == 0:
+		return
+	case x.world.Halted(longest.client):
+		x.Unfinished = max(x.Unfinished, length)
+	case served != 0:
+		x.Served = max(x.Served, length)
+	case length > x.unserved.length() || x.servedAfter(x.unserved):
+		x.unserved = longest
+	}
+	if length > x.Longest.Length {
+		x.Longest = Outage{length, served == 0}
+	}
+	if x.bound > 0 && length > x.bound && x.violation == nil {
+		x.violation = x.violationOf(longest.from, longest.client, servers)
+	}
+}
+
+// servedAfter reports whether an operation has succeeded since the end of a wait.
+func (x *Watch) servedAfter(earlier wait) bool {
+	return slices.ContainsFunc(x.world.PeekHistory(), func(op history.Op) bool { return op.Outcome == history.OK && op.ReturnedAt >= earlier.to })
+}
+
+// noteSurvival follows the success of a client. That must have begun its operation under the present faults.
+func (x *Watch) noteSurvival(client sim.NodeID) {
+	w := x.world
+	h, changed := w.PeekHistory(), w.Internals().FaultsChanged()
+	isNew := func(i int) bool { return sim.Client(h[i].ID.Client) == client && int64(h[i].InvokedAt) >= changed }
+	if x.survival == changed || !slices.ContainsFunc(x.open, isNew) {
 		return
 	}
 	for _, servers := range x.needs.serving(w) {
-		longest := x.longestWait(from, servers)
-		began, ended, client := longest.from, longest.to, longest.client
-		if ended-began <= x.Longest.Length {
+		if !reaches(w, client, servers) {
 			continue
 		}
-		x.Longest, gap.Least = Outage{ended - began, !served}, int64(ended-began)
-		if x.bound > 0 && ended-began > x.bound && x.violation == nil {
-			x.violation = x.violationOf(began, client, servers)
+		x.survival = changed
+		for _, name := range x.needs.Regions {
+			mayServe := func(id sim.NodeID) bool {
+				isUp := w.Internals().Condition(uint32(id)) != kernel.Out
+				return w.Trace().Regions[id] == name && (slices.Contains(servers, id) || isUp && hasLink(w, client, []sim.NodeID{id}))
+			}
+			if !slices.ContainsFunc(w.Servers(), mayServe) && !slices.Contains(x.Survived, name) {
+				x.Survived = append(x.Survived, name)
+			}
 		}
 	}
 }
@@ -122,8 +200,10 @@ type wait struct {
 	client   sim.NodeID
 }
 
+func (w wait) length() time.Duration { return w.to - w.from }
+
 // longestWait is the longest time in a gap throughout which some client that can reach the servers is asking.
-func (x *Watch) longestWait(from time.Duration, servers []sim.NodeID) (longest wait) {
+func (x *Watch) longestWait(from time.Duration, servers []sim.NodeID, reaches func(*sim.World, sim.NodeID, []sim.NodeID) bool) (longest wait) {
 	h, now := x.world.PeekHistory(), time.Duration(x.world.Now())
 	var all []wait
 	failed := map[sim.NodeID]time.Duration{} // when the last operation of a client has ended in vain
@@ -146,7 +226,7 @@ func (x *Watch) longestWait(from time.Duration, servers []sim.NodeID) (longest w
 		} else if next.to > joined.to {
 			joined.to, joined.client = next.to, next.client
 		}
-		if joined.to-joined.from > longest.to-longest.from {
+		if joined.length() > longest.length() {
 			longest = joined
 		}
 	}
@@ -171,9 +251,12 @@ func (x *Watch) violationOf(began time.Duration, client sim.NodeID, servers []si
 		names = append(names, id.String())
 	}
 	although := english.And(names) + english.Agree(len(names), " was healthy", " were healthy and connected")
-	if len(servers) == x.world.ServerCount() {
+	switch isSide := func(side []sim.NodeID) bool { return slices.Equal(side, servers) && reaches(x.world, client, side) }; {
+	case !slices.ContainsFunc(x.needs.serving(x.world), isSide):
+		although = "one then succeeded under the same faults"
+	case len(servers) == x.world.ServerCount():
 		although = "all servers were healthy"
-	} else if !x.needs.enough(servers) {
+	case !x.needs.enough(servers):
 		although = fmt.Sprintf("only the region %s was out (that leaves %s of %d servers)", x.needs.lostRegion(x.world, servers), english.And(names), x.world.ServerCount())
 	}
 	return &sim.Violation{

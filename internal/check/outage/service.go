@@ -14,6 +14,11 @@ type Service struct {
 	Latencies []Bucket `json:"latencies"` // of the successful operations, shortest first
 	Longest   Outage   `json:"longest_outage"`
 	Seed      uint64   `json:"seed"` // of that outage
+
+	// These are as in a Watch. Only a test that is about its outages has them.
+	Served         time.Duration `json:"longest_served_ns,omitempty"`
+	Unfinished     time.Duration `json:"longest_unfinished_ns,omitempty"`
+	UnfinishedSeed uint64        `json:"unfinished_seed,omitempty"`
 }
 
 // A Bucket counts the latencies that are Rounded to one value.
@@ -67,6 +72,10 @@ func (s *Service) Add(other *Service) *Service {
 	}
 	if cmp.Or(cmp.Compare(other.Longest.Length, s.Longest.Length), cmp.Compare(s.Seed, other.Seed)) > 0 {
 		s.Longest, s.Seed = other.Longest, other.Seed
+	}
+	s.Served = max(s.Served, other.Served)
+	if cmp.Or(cmp.Compare(other.Unfinished, s.Unfinished), cmp.Compare(s.UnfinishedSeed, other.UnfinishedSeed)) > 0 {
+		s.Unfinished, s.UnfinishedSeed = other.Unfinished, other.UnfinishedSeed
 	}
 	return s
 }

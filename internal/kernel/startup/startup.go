@@ -12,9 +12,9 @@ import (
 // A Gap is the time since an operation has last succeeded, or a fault has begun or ended. Its times are sim.Times.
 type Gap struct {
 	From  int64
-	Begun bool              // false: it is the start of the run
-	Least int64             // Watch is not called for a shorter one
-	Watch func(served bool) // is called just before a gap ends, by a success or otherwise; may be nil
+	Begun bool                // false: it is the start of the run
+	Least int64               // Watch is not called for a shorter one
+	Watch func(served uint32) // is called just before a gap ends, with the sim.NodeID of the client that has succeeded, or 0; may be nil
 }
 
 // A State is how far a world has started. It has only what package sim itself reads or writes.
@@ -46,6 +46,9 @@ type State struct {
 
 	// Restarts are the records at which servers were restarted.
 	Restarts []uint64
+
+	// Builds has the name of each call of World.AddBuild, and StartedBuilds that of each boot of a machine with several.
+	Builds, StartedBuilds []string
 
 	// Idle names the invariants that have had nothing to judge so far.
 	Idle []string

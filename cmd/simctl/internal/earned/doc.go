@@ -6,5 +6,7 @@
 // object useless but leaves it safe, for example by refusing all writes. The law reads the lists of checkers, models and
 // invariants from the sources, so a new one fails it until it has a row here. Package protocoltest has the law for its kits.
 //
+// A test with MaxOutage or Vary must not pass if a long outage could have gone unnoticed, nor one with a build that never runs.
+//
 // The same services test what simctl hunt and simctl fixed say about witnesses.
 package earned

@@ -42,7 +42,7 @@ func TestFiguresAgreeWithACalculation(t *testing.T) {
 		"an isolation":                {fault(faults.Isolate{Target: faults.On(n(1))}, 0), "120ms; longest outage 120ms"},
 		"no majority until 1.48 s":    {fault(crash(n(1), n(2), n(3)), 450*ms), "520ms; longest outage 80ms"},
 		"a client that is cut off":    {fault(faults.Isolate{Target: faults.On(c1), Clients: true}, 450*ms), "520ms; longest outage 80ms"},
-		"a server that cannot answer": {fault(faults.Filter{Type: "availability.reply", From: []sim.NodeID{n(1)}}, 0), "120ms; longest outage 20ms"},
+		"a server that cannot answer": {fault(faults.Filter{Type: "availability.reply", From: []sim.NodeID{n(1)}}, 0), "120ms; longest outage 120ms"},
 	} {
 		cfg := simtest.Config{Net: sim.NetConfig{Latency: sim.Fixed(5 * ms)}, Script: []faults.Entry{c.fault}}
 		o := simtest.Try(cfg, 7, func(w *sim.World) { cluster(w, 5, 100*ms) })
