@@ -78,10 +78,12 @@ func (c *Checker) compareRounds() {
 	}
 }
 
-// Oddities lists those of the attempt that are damage, one for each cause.
+// Oddities lists those of the attempt that are damage, one for each cause. A fallback is harmless, and may replace a request.
 func (c *Checker) Oddities() (all []Oddity) {
+	fallsBack := slices.ContainsFunc(c.oddWhenIdle, func(x Oddity) bool { return x.fallback })
 	for _, x := range slices.Concat(c.oddWhenIdle, c.doubled) {
-		if !x.harmless && !slices.ContainsFunc(all, func(other Oddity) bool { return other.Cause == x.Cause }) {
+		harmless := x.fallback || x.stopped && fallsBack
+		if !harmless && !slices.ContainsFunc(all, func(other Oddity) bool { return other.Cause == x.Cause }) {
 			all = append(all, x)
 		}
 	}
