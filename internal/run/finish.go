@@ -71,7 +71,7 @@ func (t *attempt) awaitedByClients(records uint64, end sim.Time) (due sim.Time, 
 	for _, id := range nodes {
 		for _, timer := range w.Timers(id) {
 			counts := t.prolonged || timer.Cause <= records || timer.Left >= t.system.Quiet/4
-			if counts && timer.Left < time.Duration(end-w.Now()) {
+			if counts && timer.Left > 0 && timer.Left < time.Duration(end-w.Now()) { // that of a paused node is overdue
 				due, waits = max(due, w.Now()+sim.Time(timer.Left)), true
 			}
 		}
