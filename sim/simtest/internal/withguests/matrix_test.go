@@ -258,7 +258,7 @@ func TestARequestJoinsOnlyOnceInASeed(t *testing.T) {
 func TestALimitLeavesTheSeedsOfClientsWhole(t *testing.T) {
 	const withEpisodes = 4
 	test, plan := gated(t, false, nil), faults.Plan{Version: faults.Version, Seed: withEpisodes}
-	always := func() bool { return true }
+	always := func(uint64) bool { return true }
 	limited, err := test.Run(plan, run.Options{Cells: matrix.Control{Stop: &always}})
 	if err != nil || limited.Coverage.Episodes < 2 {
 		t.Errorf("the seed has ended after its first episode, or with the error %v", err)
