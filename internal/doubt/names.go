@@ -119,7 +119,7 @@ var Kinds = []Kind{
 	{NoChecker, Mistake, Certain, "clients record operations, but nothing checks them"},
 	{UnusedSetting, Mistake, Certain, "a setting cannot take effect"},
 	{UnsoundModel, Mistake, Seen, "a model changes or shares its states, is not deterministic, or accepts a real answer as unknown"},
-	{SharedMemory, Mistake, Seen, "nodes, boots or runs share memory that changes"},
+	{SharedMemory, Mistake, Certain, "what a server does depends on memory that nodes, boots or runs share"},
 	{SharedMessage, Mistake, Seen, "a node changes memory that another one has from a message"},
 	{RealWorld, Mistake, Certain, "what a node does depends on the real clock, files, network, randomness or goroutines"},
 	{OuterVariable, Mistake, Certain, "what a server does depends on state that it keeps outside the node"},

@@ -31,6 +31,11 @@ func (r *Result) HasSuspicions() bool {
 	return r.request != nil && len(r.Findings) == 0 && !r.Guests.Any() && len(r.mistakes.Suspicions) > 0
 }
 
+// SharesMemory reports whether one of those is about memory that the run has seen to change. It is not part of the API.
+func (r *Result) SharesMemory() bool {
+	return slices.ContainsFunc(r.mistakes.Suspicions, func(s source.Suspicion) bool { return s.Name == doubt.SharedMemory })
+}
+
 // TestSuspicions returns the doubt that the first telling experiment confirms, if any. It builds the world of the run
 // several more times. It is not part of the API.
 func (r *Result) TestSuspicions() doubt.List {
@@ -39,6 +44,9 @@ func (r *Result) TestSuspicions() doubt.List {
 	}
 	return r.confirmSuspicions().InRun(r.Plan.Seed)
 }
+
+// TakeSuspicions gives a rerun those of the first run, which was watched more closely. It is not part of the API.
+func (r *Result) TakeSuspicions(first *Result) { r.mistakes.Suspicions = first.mistakes.Suspicions }
 
 func (r *Result) confirmSuspicions() doubt.List {
 	for _, x := range experiments {
@@ -99,14 +107,14 @@ func confirmed(suspects []source.Suspicion, evidence string) doubt.Doubt {
 	return suspects[0].Doubt().With("; %s. The cause may also be that %s", evidence, english.Some(others, named))
 }
 
-// notesOnSource are the suspicions that are worth a note: all of a failed run, which they may explain, and otherwise those
+// notesOnSource are the suspicions that a summary lists: all of a failed run, which they may explain, and otherwise those
 // that no experiment tests.
 func (r *Result) notesOnSource() (all doubt.List) {
 	for _, s := range firstOfEachKind(r.mistakes.Suspicions) {
 		switch d := s.Doubt(); {
-		case s.Input == source.NoInput:
+		case s.Input == source.NoInput || r.Coverage.Accepted.Has(d.Name):
 			all.Add(d)
-		case (s.Untestable || len(r.Findings) > 0) && !r.Coverage.Accepted.Has(d.Name):
+		case s.Untestable || len(r.Findings) > 0:
 			d.Name = doubt.Note
 			all.Add(d)
 		}

@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 
 	"distsim/faults"
@@ -20,37 +21,56 @@ import (
 )
 
 // Vary is an experiment. It calls test in a subtest for each value of a setting, such as "ticks=5", and then prints a
-// table and a plot of the outages and latencies. test must call [Run], [Check] or [CheckWith] with its t, and must not
-// call t.Parallel. simctl run --test prints the same table.
+// table and a plot of the outages and latencies. test must call [Run], [Check] or [CheckWith] with its t.
+// simctl run --test prints the same table, unless test calls t.Parallel.
 func Vary[T any](t *testing.T, name string, values []T, test func(t *testing.T, value T)) {
 	t.Helper()
 	if name == "" || len(values) == 0 {
 		t.Fatal("simtest: Vary needs the name of a setting, and at least one value")
 	}
-	measure := func() (rows []*row) {
+	var rows []*row
+	start := func() (ended bool) {
 		t.Helper()
+		rows = nil
+		var running atomic.Int32
 		for _, value := range values {
-			x, began, ended := &row{value: fmt.Sprint(value)}, false, false
-			x.passed = t.Run(name+"="+x.value, func(t *testing.T) {
+			x := &row{value: fmt.Sprint(value), passed: true}
+			rows = append(rows, x)
+			t.Run(name+"="+x.value, func(t *testing.T) {
 				t.Helper()
-				began = true
+				running.Add(1)
 				rowsOfTests.Store(t, x)
-				defer func() { ended = true; rowsOfTests.Delete(t) }()
+				t.Cleanup(func() {
+					x.passed = !t.Failed()
+					rowsOfTests.Delete(t)
+					running.Add(-1)
+				})
 				test(t, value)
 			})
-			if began && !ended {
-				t.Fatal("simtest: a test within Vary has called t.Parallel; set Config.Parallel instead")
-			}
-			if len(x.outages) > 0 || !x.passed { // a saved plan or an error may have ended it before its seeds
-				rows = append(rows, x)
-			}
 		}
-		return rows
+		return running.Load() == 0
 	}
-	if this, _ := remote.Serves(t.Name()); this {
-		serveExperiment(t, name, fmt.Sprint(values[0]), measure)
-	} else if rows := measure(); len(rows) > 0 {
-		say(t, "simtest: "+t.Name()+": "+tableOfRows(name, rows).String())
+	measured := func() []*row { // a saved plan or an error may have ended a value before its seeds
+		return slices.DeleteFunc(rows, func(x *row) bool { return x.passed && len(x.outages) == 0 })
+	}
+	show := func() {
+		t.Helper()
+		if rows := measured(); len(rows) > 0 {
+			say(t, "simtest: "+t.Name()+": "+tableOfRows(name, rows).String())
+		}
+	}
+	switch this, _ := remote.Serves(t.Name()); {
+	case this:
+		serveExperiment(t, name, fmt.Sprint(values[0]), func() []*row {
+			if !start() {
+				t.Fatal("simtest: simctl cannot run a Vary whose tests call t.Parallel; use go test, or set Config.Parallel instead")
+			}
+			return measured()
+		})
+	case start():
+		show()
+	default: // parallel subtests begin when the test has returned
+		t.Cleanup(show)
 	}
 }
 

@@ -1,6 +1,7 @@
 package simtest
 
 import (
+	"os"
 	"regexp"
 	"strings"
 	"testing"
@@ -12,6 +13,9 @@ import (
 func init() {
 	properties["varied"] = func(t *testing.T) {
 		Vary(t, "server", []string{"durable", "forgetful", "misconfigured"}, func(t *testing.T, server string) {
+			if os.Getenv("PARALLEL") != "" {
+				t.Parallel()
+			}
 			cfg, node := calm(), durable
 			switch server {
 			case "forgetful":
@@ -28,11 +32,11 @@ func init() {
 	}
 }
 
-// The second time, a saved plan fails before any seed has run.
+// The second time, a saved plan fails before any seed has run, and the subtests are parallel.
 func TestEveryValueThatDoesNotPassKeepsItsRow(t *testing.T) {
 	m, rows := newModule(t), regexp.MustCompile(`\n *durable .*PASS\n *forgetful .*FAIL\n *misconfigured .*ERROR\n`)
-	for range 2 {
-		if output := m.fails(t, "varied", "SIM_SHRINK=0"); !rows.MatchString(output) {
+	for _, env := range []string{"SIM_SHRINK=0", "SIM_SHRINK=0 PARALLEL=1"} {
+		if output := m.fails(t, "varied", env); !rows.MatchString(output) {
 			t.Errorf("the table lacks a row:\n%s", output)
 		}
 	}

@@ -80,6 +80,24 @@ func (s *sharing) Step(env *sim.Env, _ sim.NodeID, m sim.Message) {
 	}
 }
 
+// caching keeps a square for each millisecond. If it counts, it also saves how many there are.
+type caching struct {
+	byKey  map[int]int
+	counts bool
+}
+
+func (c *caching) Step(env *sim.Env, _ sim.NodeID, m sim.Message) {
+	if !ticks(env, m) {
+		return
+	}
+	key := int(env.Elapsed().Milliseconds()) + 100*env.ID().Ordinal()
+	c.byKey[key] = key * key
+	save(env, c.byKey[key])
+	if c.counts {
+		save(env, len(c.byKey))
+	}
+}
+
 type cancelable struct{ ctx context.Context }
 
 func (c *cancelable) Step(env *sim.Env, _ sim.NodeID, _ sim.Message) {
@@ -108,6 +126,10 @@ func TestAnExperimentConfirmsASuspicion(t *testing.T) {
 	const rebuilt = " @.*behave differently without that state"
 	for _, x := range []example{
 		{"accessor", func(w *sim.World) { store = new(int); ticking(throughAccessor)(w) }, "variable store" + rebuilt},
+		{"shared map", func(w *sim.World) {
+			seen := map[int]int{}
+			servers(2, func() sim.Node { return &caching{seen, true} })(w)
+		}, "servers share .*caching.byKey.*without that state"},
 		{"reset by an event", func(w *sim.World) {
 			w.At(0, func(*sim.World) { store = new(int) })
 			ticking(throughAccessor)(w)
@@ -143,6 +165,10 @@ func TestAHarmlessSuspectRaisesNoDoubt(t *testing.T) {
 				go save(env, rand.Int())
 			}
 		})},
+		{name: "shared cache", build: func(w *sim.World) {
+			cache := map[int]int{}
+			servers(2, func() sim.Node { return &caching{byKey: cache} })(w)
+		}},
 		{name: "state that is shared on purpose", build: func(w *sim.World) {
 			n := new(int)
 			servers(2, func() sim.Node { return &sharing{n} })(w)

@@ -1,9 +1,11 @@
 package mistakes
 
 import (
+	"fmt"
 	"reflect"
+	"slices"
 
-	"distsim/internal/doubt"
+	"distsim/internal/check/mistakes/source"
 	"distsim/sim"
 )
 
@@ -26,15 +28,15 @@ type gift struct {
 	sharing *sharing // nil: it was given once
 }
 
-// A sharing has the format of a doubt, with a field and a constructor, and its remedy.
-type sharing struct{ format, remedy string }
+// A sharing has the formats of a suspicion, for a field and for a constructor, and its remedy.
+type sharing struct{ what, cause, remedy string }
 
 var (
-	byBoots = &sharing{"%v outlives a crash, which hides lost data: the constructor (%s) gives the same memory to every boot",
+	byBoots = &sharing{"%v outlives a crash, which hides lost data", "the constructor (%s) gives the same memory to every boot",
 		"create the node with its maps and slices inside the constructor, and save state with env.File"}
-	byNodes = &sharing{"servers share %v and change it, which bypasses the network and crashes: the constructor (%s) gives them the same memory",
+	byNodes = &sharing{"servers share %v and change it, which bypasses the network and crashes", "the constructor (%s) gives them the same memory",
 		`create or clone that memory inside the constructor, or tag a field that is meant to be shared with sim:"shared"`}
-	byRuns = &sharing{"%v is state shared between runs, and outlives crashes: the constructor (%s) gives the same memory to every run",
+	byRuns = &sharing{"%v is state shared between runs, and outlives crashes", "the constructor (%s) gives the same memory to every run",
 		"create the node with its maps and slices inside the constructor"}
 )
 
@@ -104,7 +106,8 @@ func (w *Watch) compareShared() {
 	for _, g := range w.memory.shared {
 		if sum := g.digest(); sum != g.sum && sum != 0 && g.sum != 0 {
 			w.memory.changed = true
-			w.Doubts.Add(doubt.New(doubt.SharedMemory, g.sharing.remedy, g.sharing.format, g.field, placeOf(g.build)))
+			x := source.SharedMemory(fmt.Sprintf(g.sharing.what, g.field), fmt.Sprintf(g.sharing.cause, placeOf(g.build)), g.sharing.remedy)
+			w.Suspicions = slices.Insert(w.Suspicions, 0, x) // first, since it is more than a line of source
 			return
 		}
 	}

@@ -44,7 +44,7 @@ func DepthOf(seed uint64) Depth {
 
 // Found is what a Watch has seen.
 type Found struct {
-	Suspicions []source.Suspicion // that only the source raises
+	Suspicions []source.Suspicion // that an experiment must confirm
 
 	Doubts doubt.List // that the run has shown
 	Frozen string     // the proof that a message was changed; "" if there is none

@@ -16,6 +16,11 @@ type Suspicion struct {
 	Untestable bool
 }
 
+// SharedMemory is the suspicion about memory that a run has seen to be shared and to change. It may be a mere cache.
+func SharedMemory(what, consequence, remedy string) Suspicion {
+	return Suspicion{kind: kind{doubt.SharedMemory, State, consequence, remedy}, What: what}
+}
+
 // Doubt is the suspicion with its consequence and its remedy.
 func (s Suspicion) Doubt() doubt.Doubt {
 	return doubt.New(s.Name, s.remedy, "%s: %s", s.What, s.consequence)
