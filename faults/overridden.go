@@ -57,11 +57,9 @@ func (m Model) longest(id sim.Identity) time.Duration {
 	}
 }
 
-// OutsideModel returns an error if an [Override] has forced an outcome that cannot occur under the fault model m. An
+// Outside returns an error if an [Override] has forced an outcome that cannot occur under the fault model m. An
 // example is a lost message, if the network loses none by itself and m allows no fault that drops messages.
-func (o *Overriding) OutsideModel(m Model) error { return o.Outside(m, kernel.Delays{}) }
-
-// Outside is like OutsideModel, but also accepts latencies up to those in d. It is not part of the API.
+// Latencies up to those in d can occur. It is not part of the API.
 func (o *Overriding) Outside(m Model, d kernel.Delays) error {
 	for i, x := range o.list {
 		longest := either(x.ID.Subject == sim.OfSync, d.Sync, d.Message)

@@ -19,7 +19,7 @@ import (
 const Version = 1
 
 // Semantics numbers the current rules of a run, for Plan.Semantics. It grows when new rules would give a saved plan
-// another run or verdict.
+// other events.
 const Semantics = semantics.Current
 
 // Plan says all that a run depends on: two runs of one plan with one build have

@@ -3,8 +3,6 @@ package sim
 import (
 	"cmp"
 	"slices"
-
-	"distsim/internal/semantics"
 )
 
 // health remembers when disturbances ended. It is not part of the trace.
@@ -114,9 +112,6 @@ func (s internals) LastMissed(id uint32) int64 {
 func (w *World) noteChosen(from, to NodeID, until Time) {
 	w.changeFaults()
 	w.health.changed = max(w.health.changed, until)
-	if !w.startup.Rules.Has(semantics.OverriddenHealth) {
-		return
-	}
 	for i := range w.health.chosen {
 		if f := &w.health.chosen[i]; f.from == from && f.to == to {
 			f.until = max(f.until, until)

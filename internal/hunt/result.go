@@ -22,6 +22,8 @@ type Result struct {
 	Final       bool // a rerun would not show it, so it is reported at once, and ends the seeds
 	Troubled    bool // likewise, and even if its causes are known
 	Further     bool // its seed is counted by another result, or by Skip
+
+	Lacking string // of a saved plan; see run.Coverage
 }
 
 // A Symptom is an unexpected violation, or a check without a verdict.
@@ -62,7 +64,9 @@ func (s *Session) Enter(job Job, r Result) (Standing, []Symptom) {
 		s.enterSeed(r, standing)
 	case Saved:
 		s.Known.CountPlan(namesOf(r.Symptoms))
-		s.Tried = append(s.Tried, savedPlan(job.File, standing, fresh))
+		tried := savedPlan(job.File, standing, fresh)
+		tried.Lacking = r.Lacking
+		s.Tried = append(s.Tried, tried)
 		s.ranPlan(job.File, r)
 	case KnownPlan:
 		s.ranPlan(job.File, r)

@@ -10,6 +10,8 @@ type SavedPlan struct {
 	Narrow   string `json:"narrow_cause,omitempty"`
 	Property string `json:"property,omitempty"`
 	Detail   string `json:"detail,omitempty"`
+
+	Lacking string `json:"lacking_checks,omitempty"` // the checks that its semantics lack
 }
 
 // The results of a saved plan.

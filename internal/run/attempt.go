@@ -73,15 +73,14 @@ type attempt struct {
 	overload string   // why the stall is one of overload
 	damage   []Damage // what the attempts with silent connections have found
 
-	start         startState
-	audit         auditState
-	overtime      overtimeState
-	checks        checks.Checker
-	batch         cellState
-	rested        bool // the wait for rest has come before the last audit
-	failedWaiting bool // it has failed while it went on for an invariant with a time bound
-	prolonged     bool // the recovery phase has gone on for the clients
-	watched       bool // the run has gone on for a Rest without Open
+	start     startState
+	audit     auditState
+	overtime  overtimeState
+	checks    checks.Checker
+	batch     cellState
+	rested    bool // the wait for rest has come before the last audit
+	prolonged bool // the recovery phase has gone on for the clients
+	watched   bool // the run has gone on for a Rest without Open
 
 	listening    *[]sim.NodeID // see watchPorts; nil: ports are not watched
 	settlingFrom sim.Time      // when the wait for late effects began; 0: it has not
@@ -260,8 +259,7 @@ func (t *attempt) build() error {
 	if t.cut != nil && !t.cut.whole {
 		w.Internals().StopAfter(t.cut.events)
 	}
-	t.guard.storm = stormWatch{enabled: t.rules.Has(semantics.MessageStorms) && t.opt.Hang >= 0, from: t.stormFrom}
-	t.guard.storm.loops.enabled = t.rules.Has(semantics.MessageLoops)
+	t.guard.storm = stormWatch{enabled: t.opt.Hang >= 0, from: t.stormFrom}
 	w.AddInvariant(&t.guard)
 	if t.setup.Err != nil {
 		return t.setup.Err
@@ -337,11 +335,8 @@ func (t *attempt) brokenGuarantee() error {
 
 // overridesOutside says which override lies outside the model, or nil.
 func (t *attempt) overridesOutside() error {
-	switch {
-	case t.overrides == nil:
+	if t.overrides == nil {
 		return nil
-	case !t.rules.Has(semantics.LongLatencies):
-		return t.overrides.OutsideModel(t.model)
 	}
 	return t.overrides.Outside(t.model, t.model.Delays(t.usual.net, t.usual.disk))
 }

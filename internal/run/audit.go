@@ -67,7 +67,7 @@ func (t *attempt) violations() (n int) {
 // awaitLateClients reports whether the clients end after all, where the recovery phase is no deadline.
 func (t *attempt) awaitLateClients() bool {
 	w := t.world
-	return t.lenient(t.system.NoDeadline) && len(w.Violations()) == 0 && t.goOn(lateWork{ends: "the clients end", resume: func(until sim.Time) bool {
+	return t.system.NoDeadline && len(w.Violations()) == 0 && t.goOn(lateWork{ends: "the clients end", resume: func(until sim.Time) bool {
 		return w.RunClients(until) && w.ClientsDone()
 	}}) && w.ClientsDone()
 }
@@ -137,7 +137,7 @@ func (t *attempt) auditOverdue(began sim.Time, failure *sim.Violation) bool {
 			again, passes = t.auditAgain(t.auditFailure() != nil)
 		}
 		kept := !again || t.violations() != known
-		if !kept || !t.lenient(t.system.NoDeadline) { // the run is taken back
+		if !kept || !t.system.NoDeadline { // the run is taken back
 			t.audit = before
 		}
 		return kept

@@ -3,7 +3,6 @@ package run
 import (
 	"time"
 
-	"distsim/internal/semantics"
 	"distsim/sim"
 )
 
@@ -17,7 +16,7 @@ const (
 
 // invariantsWait reports whether a run that has passed so far has an invariant with a time bound that is undecided.
 func (t *attempt) invariantsWait() bool {
-	return t.rules.Has(semantics.AwaitedBounds) && t.passedSoFar() && t.shortestWait(0) > 0
+	return t.passedSoFar() && t.shortestWait(0) > 0
 }
 
 // shortestWait is the shortest bound of the invariants that are still waiting after some time; 0 if there are none.
@@ -30,7 +29,6 @@ func (t *attempt) shortestWait(waited time.Duration) (shortest time.Duration) {
 			}
 		}
 	})
-	t.failedWaiting = len(w.Violations()) > 0
 	return shortest
 }
 
@@ -41,14 +39,13 @@ func (t *attempt) awaitInvariants() {
 	for {
 		waited := time.Duration(w.Now() - from)
 		bound := t.shortestWait(waited)
-		if bound == 0 || t.failedWaiting {
+		if bound == 0 || len(w.Violations()) > 0 {
 			return
 		}
 		step := max(min(waited/2, bound/latestLook), bound/firstLookAfter, 1)
 		goesOn := false
 		w.Guard(func() { goesOn = w.RunUntil(w.Now() + sim.Time(step)) })
 		if !goesOn {
-			t.failedWaiting = len(w.Violations()) > 0
 			return
 		}
 	}

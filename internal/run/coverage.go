@@ -59,6 +59,9 @@ type Coverage struct {
 
 	Unchecked []Counted `json:"unchecked,omitempty"` // what invariants could not see of guests, with the number of runs
 
+	// Lacking names the checks that the semantics of a single run's plan lack. Sums of runs do not have it.
+	Lacking string `json:"lacking_checks,omitempty"`
+
 	Recipes []Counted `json:"recipes,omitempty"` // the rows of the schedule that the seeds have taken, with the number of runs
 
 	Episodes  int      `json:"episodes,omitempty"`   // in which the probe or the clients have run again

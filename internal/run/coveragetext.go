@@ -78,6 +78,9 @@ func (c *Coverage) Lines() []string {
 	for _, caveat := range c.Caveats {
 		add("caveat", caveat.Text)
 	}
+	if c.Lacking != "" {
+		add("not tested", c.Lacking)
+	}
 	return lines
 }
 
@@ -91,6 +94,9 @@ func (c *Coverage) Cautions() (lines []string) {
 	}
 	for _, x := range c.Caveats {
 		lines = append(lines, "caveat: "+x.Text)
+	}
+	if c.Lacking != "" {
+		lines = append(lines, "not tested: "+c.Lacking)
 	}
 	return lines
 }

@@ -167,7 +167,7 @@ func (t *attempt) othersUp() sim.Time {
 
 // startsLimit is the time that a server has to start.
 func (t *attempt) startsLimit() sim.Time {
-	if t.lenient(t.system.NoDeadline) {
+	if t.system.NoDeadline {
 		return startsPatience
 	}
 	return max(startsPatience, sim.Time(t.system.Quiet))

@@ -26,8 +26,6 @@ const (
 // Between two counts each exchange gets about kernel.LongExchange steps, so those that begin together cause few rises.
 // An exchange that has not moved since the previous count is left out, since a fault may be holding its message.
 type loopWatch struct {
-	enabled, reported bool
-
 	step, record uint64 // of the latest count
 	pending      int    // events, at that count
 	exchanges    int    // of the busiest pair, at that count
@@ -41,7 +39,7 @@ func pairOf(a, b uint32) nodePair { return nodePair{sim.NodeID(min(a, b)), sim.N
 
 func (l *loopWatch) look(w *sim.World, step uint64) {
 	pending := w.Internals().Pending()
-	if !l.enabled || step-l.step < kernel.LongExchange*uint64(min(pending, l.pending)) || len(w.Internals().Guests()) > 0 {
+	if step-l.step < kernel.LongExchange*uint64(min(pending, l.pending)) || len(w.Internals().Guests()) > 0 {
 		return
 	}
 	exchanges, ofPair := 0, map[nodePair]int{}
@@ -71,7 +69,6 @@ func (l *loopWatch) judge(w *sim.World) {
 		return cmp.Or(len(names[b])-len(names[a]), slices.Compare(a[:], b[:]))
 	})
 	if len(names[busiest]) >= loopsOfPair {
-		l.reported = true
 		w.Report(loopOf(w.Trace(), busiest, names[busiest]))
 		w.Stop()
 	}

@@ -11,7 +11,6 @@ import (
 	"distsim/internal/advice"
 	"distsim/internal/check/lookahead"
 	"distsim/internal/guests"
-	"distsim/internal/semantics"
 	"distsim/internal/text/english"
 	"distsim/internal/text/phrase"
 	"distsim/sim"
@@ -105,9 +104,6 @@ func (l *Late) lines(runs int, who advice.Audience) []string {
 	return []string{text + advice.SetRecovery.After("; ", who)}
 }
 
-// lenient reports whether late work passes, given that the system sets no deadline for it.
-func (t *attempt) lenient(noDeadline bool) bool { return noDeadline && t.rules.Has(semantics.LateWork) }
-
 // overdue reports the violation of work that is unfinished, unless there is no deadline and the work ends after all.
 func (t *attempt) overdue(x lateWork) (ended bool) {
 	w := t.world
@@ -123,7 +119,7 @@ func (t *attempt) overdue(x lateWork) (ended bool) {
 	case len(w.Violations()) > 0:
 	case t.isHasty():
 		t.batch.suspect = true
-	case !t.lenient(noDeadline):
+	case !noDeadline:
 		t.overtime.missed = &x
 	case t.goOn(x):
 		return len(w.Violations()) == 0
@@ -281,7 +277,7 @@ func (t *attempt) lookAhead(mayKeep bool, resume func(until sim.Time) bool) (end
 func (t *attempt) resumeWithinLimits(resume func(until sim.Time) bool) (ended bool) {
 	w, g := t.world, &t.guard
 	from, before, known := w.Now(), g.workOf(w), len(w.Violations())
-	if len(w.Internals().Guests()) == 0 || !t.rules.Has(semantics.BoundedOvertime) {
+	if len(w.Internals().Guests()) == 0 {
 		return resume(from + overtime)
 	}
 	least := max(t.overtime.healed+usualTimers, from+usualTimers/2)
@@ -324,9 +320,6 @@ func timeFor(work uint64, perWork sim.Time) sim.Time {
 // afterTimers is when the timers that servers have now set between two instants have done their work; 0 without any.
 func (t *attempt) afterTimers(from, limit sim.Time) (end sim.Time) {
 	w := t.world
-	if !t.rules.Has(semantics.AwaitTimers) {
-		return 0
-	}
 	for _, m := range w.Internals().Guests() {
 		server, ok := w.Node(sim.NodeID(m.ID)).(guests.Inspected)
 		if !ok || !mayActLater(m) {

@@ -18,7 +18,7 @@ func (t *attempt) beginChecks() {
 	s := t.system
 	config := checks.Config{
 		Attempt: t, Checks: s.Recovery, World: t.world, Account: t.guard.Account(),
-		Model: &s.Model, Quiet: s.Quiet, HasDeadline: !t.lenient(s.NoDeadline),
+		Model: &s.Model, Quiet: s.Quiet, HasDeadline: !s.NoDeadline,
 	}
 	if t.once {
 		config.Baseline = nil

@@ -217,6 +217,7 @@ func (t *attempt) sumUp() *Result {
 	if r.Coverage == nil { // see learnAfterRest
 		r.Coverage = t.coverage(t.workload(h))
 	}
+	t.noteLacking(&r)
 	t.raiseDoubts(&r)
 	r.Coverage.addDamage(t.damage...)
 	for _, x := range t.checks.Oddities() {

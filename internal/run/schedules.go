@@ -20,7 +20,7 @@ func (t *Trial) schedules() schedule.Schedules {
 	if len(t.system.Service.Regions.Nodes) > 0 { // a schedule knows only the latency of the network
 		return ""
 	}
-	if listed || steered || t.settings.Age > 0 || t.settings.WarmUp > 0 || !t.rules.Has(semantics.LongLatencies) {
+	if listed || steered || t.settings.Age > 0 || t.settings.WarmUp > 0 || !t.rules.Has(semantics.RandomSchedules) {
 		return ""
 	}
 	return t.system.Model.Rounds.Table.Row(p.Seed).Schedules

@@ -14,10 +14,9 @@ import (
 // system if it applies.
 func (t *attempt) recordSemantics(r *Result) {
 	mounts := r.Guests.Any() || t.settings.MountsHandlers
-	lateRest := t.setup.Rest != nil && t.setup.Rest.NoDeadline
 	disturbs := func(o faults.Override) bool { return o.ID.Purpose == sim.ForLoss || o.ID.Purpose == sim.ForLatency }
 	facts := t.facts()
-	if !t.rules.AreFirst() && (mounts || t.failedWaiting || t.prolonged || t.guard.storm.reported || t.guard.storm.loops.reported || t.keepsGuarantees() || facts.NoPowerLoss || facts.Protocol || facts.ChecksByRules || t.system.Audit != nil || lateRest || slices.ContainsFunc(t.plan.Overrides, disturbs)) {
+	if !t.rules.AreFirst() && (mounts || t.prolonged || t.keepsGuarantees() || facts.NoPowerLoss || facts.Protocol || t.system.Audit != nil || slices.ContainsFunc(t.plan.Overrides, disturbs)) {
 		r.Plan.Semantics = t.rules.Version()
 	}
 	if mounts {

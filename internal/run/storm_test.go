@@ -66,7 +66,7 @@ func TestMessageStormIsReportedAtItsBeginning(t *testing.T) {
 	if again := mustRun(t, s, recorded.Plan, run.Options{}); again.Hash != recorded.Hash {
 		t.Errorf("the saved plan gives another run: %v", again.Findings)
 	}
-	semanticstest.Sides(t, semantics.MessageStorms, "standstill", "message-storm", func(version int) string {
+	semanticstest.Always(t, "message-storm", func(version int) string {
 		return mustRun(t, s, planOf(version), run.Options{}).Headline().Property
 	})
 }
@@ -133,7 +133,7 @@ func TestEndlessExchangesThatPileUpAreAStorm(t *testing.T) {
 	if again := mustRun(t, s, r.Plan, run.Options{}); again.Hash != r.Hash {
 		t.Errorf("the saved plan gives another run: %v", again.Findings)
 	}
-	semanticstest.Sides(t, semantics.MessageLoops, false, true, func(version int) bool {
+	semanticstest.Always(t, true, func(version int) bool {
 		return mustRun(t, s, planOf(version), run.Options{}).Headline() != nil
 	})
 }

@@ -15,16 +15,6 @@ const (
 	//  - since: are longer, and grow faster
 	NativeAuditPauses Rule = 2
 
-	// LateWork: work that ends after the recovery phase
-	//  - before: fails
-	//  - since: passes, unless there is a deadline
-	LateWork Rule = 2
-
-	// BoundedOvertime: the extra time for unfinished work of guests
-	//  - before: has a fixed length
-	//  - since: is shorter if idle time is expensive
-	BoundedOvertime Rule = 2
-
 	// CrashLoops: a server that keeps exiting under a supervisor
 	//  - before: is not checked
 	//  - since: violates `starts`
@@ -149,11 +139,6 @@ const (
 	//  - since: adds to it
 	ClassArchiveCost Rule = 2
 
-	// BusyShutdown: a busy loop of a native program with several threads or processes, after `terminate`
-	//  - before: is a hang
-	//  - since: lasts until the node is killed
-	BusyShutdown Rule = 2
-
 	// VirtualEnvironments: the interpreter of a mounted virtual environment
 	//  - before: needs a mount of its own, at its real path
 	//  - since: is found
@@ -202,11 +187,6 @@ const (
 	//  - since: violates `starts`
 	LateExits Rule = 3
 
-	// AwaitTimers: the extra time for unfinished work, if idle time is expensive
-	//  - before: ignores the timers of Go servers
-	//  - since: lasts until those have fired
-	AwaitTimers Rule = 3
-
 	// CoprimePeriods: seeds that wait although idle time is expensive, and seeds with faults at the first boot
 	//  - before: are one in eight each
 	//  - since: are chosen independently of each other
@@ -239,19 +219,6 @@ const (
 	//  - before: do not run
 	//  - since: run in some seeds
 	RecoveryChecks Rule = 3
-)
-
-// Plan files, since version 3.
-const (
-	// RecordedCauses: `expect.causes`
-	//  - before: is not written
-	//  - since: is written
-	RecordedCauses Rule = 3
-
-	// QuotaComment: a `workload` with a number of operations for each client
-	//  - before: is written without a comment
-	//  - since: is written with one
-	QuotaComment Rule = 3
 )
 
 // All guests, since version 3.
@@ -295,11 +262,6 @@ const (
 	//  - before: is reported as unsupported
 	//  - since: works
 	Inotify Rule = 3
-
-	// InformativeQuotes: the last line of output that a finding quotes
-	//  - before: may be a ruler or a footer
-	//  - since: is neither
-	InformativeQuotes Rule = 3
 )
 
 // Go guests, since version 3.
@@ -316,11 +278,6 @@ const (
 	//  - before: are devices
 	//  - since: are regular files that stay empty
 	RegularRecordFiles Rule = 3
-
-	// StripColors: color codes in the log of a native program
-	//  - before: are kept
-	//  - since: are removed
-	StripColors Rule = 3
 )
 
 // Compose projects, since version 3.
@@ -339,11 +296,6 @@ const (
 	//  - before: treats `on-failure` as `always`, without a limit; PostgreSQL and Redis ignore it
 	//  - since: is as in Docker
 	RestartPolicies Rule = 3
-
-	// Jobs: a service that exits with 0 and has never opened a port
-	//  - before: violates `exit`
-	//  - since: is a job
-	Jobs Rule = 3
 
 	// StopSignals: `terminate` of a service
 	//  - before: sends SIGTERM, and kills after 30 s or when it heals
@@ -481,11 +433,6 @@ const (
 	//  - before: is writable
 	//  - since: gives `EROFS`
 	ReadOnlyVolumes Rule = 4
-
-	// MaskedSecrets: the value of a secret in a log line, a message or a command
-	//  - before: is recorded
-	//  - since: is masked
-	MaskedSecrets Rule = 4
 )
 
 // Handlers, since version 5.
@@ -495,15 +442,10 @@ const (
 	//  - since: follow its rules
 	HandlerFileSystems Rule = 5
 
-	// LongLatencies: an override of a message's `latency` is within the fault model
-	//  - before: up to the longest `delay`
-	//  - since: also up to the longest `straggler`, or `hold` of a FIFO link
-	LongLatencies Rule = 5
-
-	// OverriddenHealth: a link or a disk on which an override loses or delays something
-	//  - before: is healthy, for the invariants that ask
-	//  - since: is not
-	OverriddenHealth Rule = 5
+	// RandomSchedules: the run of a seed of handlers
+	//  - before: has the ordinary scheduler
+	//  - since: first tries random schedules in some seeds, and takes one that fails
+	RandomSchedules Rule = 5
 )
 
 // The fault matrix, since version 5.
@@ -546,11 +488,6 @@ const (
 	//  - before: is skipped
 	//  - since: restarts it with its files, at a new address
 	MovesWithoutImages Rule = 5
-
-	// EncodedSecrets: a secret in Base64, in hexadecimal, or with other escapes than Go's for URLs and JSON
-	//  - before: is recorded
-	//  - since: is masked
-	EncodedSecrets Rule = 5
 )
 
 // The fault model, since version 6.
@@ -573,30 +510,20 @@ const (
 
 // Time and normal service, since version 7.
 const (
-	// AwaitedBounds: an invariant with a time bound that is still waiting when a run would end
-	//  - before: holds
-	//  - since: is awaited, for up to three times its bound
-	AwaitedBounds Rule = 7
-
 	// AgedHandlers: the servers of a seed of `Standard`, if they are handlers
 	//  - before: start together with the clients and the faults
 	//  - since: first run alone for minutes, in some seeds
 	AgedHandlers Rule = 7
 
-	// NormalService: a Raft or a two-phase commit in `protocoltest`
-	//  - before: need only serve its clients
-	//  - since: must also work well without faults
-	NormalService Rule = 7
+	// InsistentTellers: the clients of a two-phase commit in `protocoltest`
+	//  - before: only make transfers
+	//  - since: in some seeds, also insist on a decision, or empty an account
+	InsistentTellers Rule = 7
 
 	// ReturningLeaders: a seed whose random schedules have changing leaders
 	//  - before: tries only those
 	//  - since: also tries one in which a leader returns and gets replies from its earlier term
 	ReturningLeaders Rule = 7
-
-	// MessageStorms: a run of handlers whose messages multiply
-	//  - before: goes on until 16 million events are pending
-	//  - since: violates `message-storm` once more than a million are
-	MessageStorms Rule = 7
 
 	// LingeringClients: the process of a guest client in `protocoltest`, after its last operation
 	//  - before: exits
@@ -621,28 +548,10 @@ const (
 	//  - since: go on, unless there is a deadline
 	ClientsGoOn Rule = 8
 
-	// SlowAudits: a service in `protocoltest` that keeps the audit waiting for longer than `MaxStall` or `Live.Bound`
-	//  - before: passes
-	//  - since: violates `serves-clients`
-	SlowAudits Rule = 8
-
 	// StallsAreOutages: the time in which a clock drifts or a disk has a long queue, for `MaxStall` in `protocoltest`
 	//  - before: does not count
 	//  - since: counts, as for any outage
 	StallsAreOutages Rule = 8
-)
-
-// Handlers, since version 8.
-const (
-	// MessageLoops: a run of handlers in which endless exchanges of messages pile up
-	//  - before: goes on to its end
-	//  - since: violates `message-storm`
-	MessageLoops Rule = 8
-
-	// ReceivedReplies: a write in the scenario `split-brain`, for `acknowledged-writes-kept`
-	//  - before: is acknowledged when the server replies
-	//  - since: is acknowledged when the client has that reply
-	ReceivedReplies Rule = 8
 )
 
 // The faults of guests, since version 8.
@@ -651,14 +560,6 @@ const (
 	//  - before: fails every sync
 	//  - since: fails half of them, so that a program can ignore one error and go on
 	SomeSyncsFail Rule = 8
-)
-
-// The values of a Compose project, since version 8.
-const (
-	// PrivateValues: a value from the environment, `.env` or an `env_file` in a log line, a message or a command
-	//  - before: is masked if it looks like a credential
-	//  - since: is masked unless it is public
-	PrivateValues Rule = 8
 )
 
 // The work of the clients, since version 9.

@@ -5,6 +5,10 @@
 //
 //	if rules.Has(semantics.Linger) {
 //
+// A rule is only for what changes the events of a run. Verdicts, messages and the masking of secrets have none, so every
+// plan gets the current ones. Nor has a check that looks past the end of a run, and is taken back unless it changes the verdict.
+// If a rule adds a check, internal/run/lacking.go must name that check for the plans that lack it.
+//
 // No other package compares versions. To change a rule, add it to rules.go with an unreleased version, and test it under
 // [Rule.Before] and [Rule.Since]. A new choice of a planner is a parameter of the plan, and needs no rule.
 //
@@ -45,3 +49,6 @@ func (rs Rules) Version() int { return Current - rs.behind }
 
 // AreFirst reports whether a recorded plan gets these rules without naming a version.
 func (rs Rules) AreFirst() bool { return rs.Version() == First }
+
+// AreCurrent reports whether all rules apply.
+func (rs Rules) AreCurrent() bool { return rs.behind == 0 }

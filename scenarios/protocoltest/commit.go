@@ -93,7 +93,7 @@ func (c TwoPhaseCommit) Build(w *sim.World) {
 	}
 	w.AddInvariant(commitInvariants(w, owners, c.State)...)
 	teller{TwoPhaseCommit: c, firstCalls: &firstCallWatch{world: w}}.addClients(w)
-	if applies(w, semantics.NormalService) && oneSeedIn(4, w) {
+	if oneSeedIn(4, w) {
 		watchRepeats(w, c.Timeout, c.MaxStall)
 	}
 }
@@ -110,8 +110,8 @@ type teller struct {
 // addClients lets the last client go on alone in some seeds. No conflict then excuses an abort.
 func (c teller) addClients(w *sim.World) {
 	stalls := watchStalls(w, c.MaxStall, "no transfer committed")
-	normal := applies(w, semantics.NormalService)
-	if normal && oneSeedIn(2, w) {
+	insistent := applies(w, semantics.InsistentTellers)
+	if insistent && oneSeedIn(2, w) {
 		c.insist = func(client sim.NodeID, id history.ID) func() bool {
 			undecided := func() bool {
 				return !w.Up(coordinator) || w.Node(coordinator) == nil || c.State(w.Node(coordinator), id) < Committed
@@ -128,7 +128,7 @@ func (c teller) addClients(w *sim.World) {
 			if running == 1 && oneSeedIn(2, w) {
 				c.pay(p, payment, stalls.begin(p.ID()))
 			}
-			if running == 1 && normal && oneSeedIn(4, w) {
+			if running == 1 && insistent && oneSeedIn(4, w) {
 				c.pay(p, wholeBalance, stalls.beginWith(p.ID(), "no account was emptied"))
 			}
 		}))

@@ -9,7 +9,6 @@ import (
 	"distsim/checker/spec"
 	"distsim/internal/check/raftmirror"
 	"distsim/internal/plan/settings"
-	"distsim/internal/semantics"
 	"distsim/nodes/kv"
 	"distsim/sim"
 	"distsim/sim/simtest"
@@ -60,8 +59,6 @@ func (r GuestRaft) Build(w *sim.World) {
 	group := raftmirror.Observe(w, w.Servers(), stateFields(r.Servers[0]))
 	if group != nil {
 		w.AddInvariant(stateFits(func() (sim.NodeID, string) { return sim.Server(1), group.Missing() }))
-	}
-	if group != nil && applies(w, semantics.NormalService) {
 		w.AddInvariant(group.Service(r.Timeout)...)
 	}
 	for range clients - 1 {

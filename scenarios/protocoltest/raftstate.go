@@ -5,7 +5,6 @@ import (
 
 	"distsim/internal/check/raftmirror"
 	"distsim/internal/plan/settings"
-	"distsim/internal/semantics"
 	"distsim/nodes/raft/invariant"
 	"distsim/sim"
 	"distsim/sim/history/ops"
@@ -39,9 +38,6 @@ func (g *raftGroup) invariants(w *sim.World) []sim.Invariant {
 		return ok && op.Kind != ops.Get
 	}
 	rules = append(rules, stateShown(writes, g.missing))
-	if !applies(w, semantics.NormalService) {
-		return rules
-	}
 	if oneSeedIn(16, w) {
 		g.watchIdleLog(w)
 	}

@@ -140,9 +140,15 @@ func TestNormalService(t *testing.T) {
 		{"endless inquiries", tamperedBank(inquiresAgain), first[:2], "comes-to-rest"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			semanticstest.Sides(t, semantics.NormalService, "", c.property, func(version int) string {
-				return firstViolation(t, c.kit, version, c.seeds...)
-			})
+			violated := func(version int) string { return firstViolation(t, c.kit, version, c.seeds...) }
+			switch c.property {
+			case "serves-clients":
+				semanticstest.Sides(t, semantics.InsistentTellers, "", c.property, violated)
+			case "keeps-leader": // it needs the seeds that leave the servers idle
+				semanticstest.Sides(t, semantics.AgedHandlers, "", c.property, violated)
+			default:
+				semanticstest.Always(t, c.property, violated)
+			}
 		})
 	}
 	for _, correct := range []adapter{myRaft, tamperedBank(sendsHeartbeats)} {

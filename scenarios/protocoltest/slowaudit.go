@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"distsim/internal/plan/settings"
-	"distsim/internal/semantics"
 	"distsim/sim"
 	"distsim/sim/history"
 )
@@ -31,7 +30,7 @@ func watchAudit(w *sim.World, bound time.Duration) {
 // slowAudit finds a success of the audit that has come too late, by a limit that the user can raise with a setting.
 func slowAudit(w *sim.World, limit time.Duration, setting string) *sim.Violation {
 	h := w.PeekHistory()
-	for end := len(h); end > 0 && h[end-1].Audit && applies(w, semantics.SlowAudits); end-- {
+	for end := len(h); end > 0 && h[end-1].Audit; end-- {
 		served, first := &h[end-1], end-1
 		if served.Outcome != history.OK {
 			continue

@@ -69,3 +69,21 @@ func TestNoLeaderReturnsInAnOlderPlan(t *testing.T) {
 		return o.Failed()
 	})
 }
+
+// Each schedule of the seed has a world of its own.
+func TestRuleRandomSchedules(t *testing.T) {
+	const seed = 606
+	semanticstest.Sides(t, semantics.RandomSchedules, false, true, func(version int) bool {
+		worlds := 0
+		_, err := simtest.Replay(myRaft.Config(), faults.Plan{Seed: seed, Semantics: version}, func(w *sim.World) {
+			if w.Seed() == seed {
+				worlds++
+			}
+			myRaft.Build(w)
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+		return worlds > 1
+	})
+}

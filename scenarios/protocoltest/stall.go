@@ -23,8 +23,8 @@ import (
 // The verdict comes when the audit succeeds. One that never does violates a property of its own.
 type stallWatch struct {
 	world   *sim.World
-	limit   time.Duration // 0: the rules of the run lack this check
-	symptom string        // such as "no client got the lock"
+	limit   time.Duration
+	symptom string // such as "no client got the lock"
 
 	abandoned bool // the clients begin no further operation
 	stall     *sim.Violation
@@ -34,11 +34,11 @@ type stallWatch struct {
 func watchStalls(w *sim.World, limit time.Duration, symptom string) *stallWatch {
 	facts := settings.Of(w)
 	facts.Protocol = true
-	if !applies(w, semantics.KeepsServing) {
-		return &stallWatch{}
-	}
 	s := &stallWatch{world: w, limit: limit, symptom: symptom}
-	facts.Patience = s.patience()
+	if applies(w, semantics.KeepsServing) {
+		facts.Patience = s.patience()
+	}
+	facts.WatchesStalls = true
 	w.AddInvariant(s)
 	return s
 }
@@ -53,7 +53,7 @@ func (s *stallWatch) begin(client sim.NodeID) (again func() bool) {
 
 // beginWith is begin for a request whose stall has a symptom of its own.
 func (s *stallWatch) beginWith(client sim.NodeID, symptom string) (again func() bool) {
-	if s.limit == 0 {
+	if !applies(s.world, semantics.KeepsServing) {
 		return never
 	}
 	w, began := s.world, s.world.Now()

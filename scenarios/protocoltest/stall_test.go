@@ -175,7 +175,7 @@ func TestAuditMustBeServedInTime(t *testing.T) {
 		"store with a bound": {patient, store, patient.Live.Bound},
 	} {
 		t.Run(name, func(t *testing.T) {
-			semanticstest.Sides(t, semantics.SlowAudits, "", "serves-clients", func(version int) string {
+			semanticstest.Always(t, "serves-clients", func(version int) string {
 				return deafToAudit(t, c.cfg, version, 3*c.limit, c.build)
 			})
 			if got := deafToAudit(t, c.cfg, semantics.Current, c.limit*9/10, c.build); got != "" {

@@ -6,7 +6,6 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/dev/semanticstest"
-	"distsim/internal/semantics"
 	"distsim/sim"
 	"distsim/sim/simtest"
 )
@@ -53,15 +52,14 @@ func TestARunGoesOnWhileAnInvariantWaits(t *testing.T) {
 			}
 			return o
 		}
-		semanticstest.Sides(t, semantics.AwaitedBounds, false, true, func(version int) bool {
+		semanticstest.Always(t, true, func(version int) bool {
 			return run(faults.Plan{Seed: 1, Semantics: version}, 0).Failed()
 		})
 		if o := run(run(faults.Plan{Seed: 1}, 0).Plan, 0); !o.Failed() || o.Findings[0].Property != name {
 			t.Errorf("the plan of a stuck replica replays with %v, want a violation of %s", o.Findings, name)
 		}
-		before := run(faults.Plan{Seed: 1, Semantics: semantics.AwaitedBounds.Before()}, bound/2)
-		if o := run(faults.Plan{Seed: 1}, bound/2); o.Failed() || o.Hash() != before.Hash() {
-			t.Errorf("%s: a replica that catches up in time gives %v, or another trace", name, o.Findings)
+		if o := run(faults.Plan{Seed: 1}, bound/2); o.Failed() || o.Result.End >= sim.Time(bound/2) {
+			t.Errorf("%s: a replica that catches up in time gives %v, or a trace with the wait", name, o.Findings)
 		}
 	}
 }

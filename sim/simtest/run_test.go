@@ -82,7 +82,7 @@ func TestPlanListsItsFaults(t *testing.T) {
 		t.Fatal(err)
 	}
 	contains(t, string(data), "version: 1\n", "scenario: go-test/distsim/sim/simtest.TestInChild\n", "seed: 1\n",
-		"  - crash: {target: any, was: n1}\n    at: ", "expect: {verdict: violated, properties: {linearizable: violated}, hash: ")
+		"  - crash: {target: any, was: n1}\n    at: ", "expect: {verdict: violated, properties: {linearizable: violated}, causes: [")
 }
 
 func TestEnvironmentChoosesSeeds(t *testing.T) {

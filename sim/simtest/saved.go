@@ -131,6 +131,9 @@ func (o *Outcome) idle() string {
 	for _, line := range escape.List(o.Result.Unapplied) {
 		fmt.Fprintf(&s, "not applied: %s\n", line)
 	}
+	if c := o.Result.Coverage; c != nil && c.Lacking != "" {
+		fmt.Fprintf(&s, "not tested: %s\n", c.Lacking)
+	}
 	return s.String()
 }
 

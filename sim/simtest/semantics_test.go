@@ -24,13 +24,13 @@ func TestRuleLateEffects(t *testing.T) {
 	})
 }
 
-func TestRuleLateWork(t *testing.T) {
+func TestLateWorkPassesUnderAnySemantics(t *testing.T) {
 	cfg := audited()
 	cfg.Quiet = 0
 	build := mailing(mailer{copies: 1, delay: 5 * time.Minute}, 0)
-	semanticstest.Sides(t, semantics.LateWork, true, false, func(version int) bool {
-		return mustReplay(t, cfg, seedUnder(version, 1), build).Failed()
-	})
+	if o := mustReplay(t, cfg, seedUnder(semantics.First, 1), build); o.Failed() {
+		t.Errorf("got %v, want a pass", o)
+	}
 }
 
 // The first attempt finds a duplicate.
@@ -64,4 +64,18 @@ func TestRuleCoprimePeriodsOfWaiting(t *testing.T) {
 		}
 		return fmt.Sprint(waited)
 	})
+}
+
+func TestAnOldPlanNamesTheChecksThatItLacks(t *testing.T) {
+	build := mailing(mailer{copies: 1}, 0)
+	for version, want := range map[int]string{
+		semantics.LateEffects.Before(): "late effects; work that the audit submits",
+		semantics.AuditWork.Before():   "work that the audit submits",
+		semantics.AuditWork.Since():    "",
+	} {
+		lacking := mustReplay(t, settling(), seedUnder(version, 1), build).Result.Coverage.Lacking
+		if got, _, _ := strings.Cut(lacking, "."); got != want {
+			t.Errorf("semantics %d lack %q, want %q", version, lacking, want)
+		}
+	}
 }

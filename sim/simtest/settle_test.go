@@ -136,9 +136,6 @@ func TestLateOrLost(t *testing.T) {
 	o := Try(patient, 1, mailing(late, 0))
 	contains(t, o.report(true), "PASS", "the audit passes only at 3", "set Config.Quiet")
 	const bothTimes = "it is late, not lost: the time was up at "
-	old := o.Plan
-	old.Semantics, old.Settle = 0, 0
-	contains(t, mustReplay(t, patient, old, mailing(late, 0)).String(), "(liveness) violated at 10.00", bothTimes+"10.00", "the audit passes at 3")
 	contains(t, Try(settling(), 1, mailing(late, 0)).String(), "(liveness) violated at 60.00", bothTimes+"60.00", "the audit passes at 3", "Config.Quiet")
 
 	o = Try(patient, 1, mailing(lost, 0))

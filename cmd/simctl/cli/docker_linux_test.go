@@ -158,8 +158,7 @@ x-sim: {exceptions: fail}
 	}
 }
 
-// Such a plan has the hash of a trace with the secret. As a regression test it runs masked, which is no sign of nondeterminism.
-func TestAnEarlierSavedPlanIsNotComparedByItsHash(t *testing.T) {
+func TestAPlanOfEarlierSemanticsIsMaskedAndReplaysExactly(t *testing.T) {
 	in := withCompose(t, `services:
   web: {command: perl echo.pl}
   app: {command: sh app.sh, secrets: [key], x-sim: {role: client}}
@@ -168,12 +167,18 @@ secrets: {key: {file: key.txt}}
 	in.write("key.txt", "hushfile\n")
 	in.write("app.sh", `cat /run/secrets/key; [ $(date +%Y) != 2040 ]`)
 	in.write("plan.yaml", "version: 1\nscenario: compose\nseed: 1\nsemantics: 3\ndate: 2040-01-01\nfaults: []\n")
-	in.says(1, "run plan.yaml --out recorded.yaml", "hushfile")
-	in.write("testdata/sim/compose/expiry.yaml", in.read("recorded.yaml"))
-	out := in.says(1, "test", "<key>")
-	if strings.Contains(out, "the plan expects") {
-		t.Errorf("the hashes are compared:\n%s", out)
+	out := in.says(1, "run plan.yaml --out recorded.yaml", "<key>") + in.says(0, "replay recorded.yaml", exactReplay)
+	if out += in.read("recorded.yaml"); strings.Contains(out, "hush") {
+		t.Errorf("the secret is in:\n%s", out)
 	}
+}
+
+func TestAnEarlierPlanListsTheChecksThatItLacks(t *testing.T) {
+	in := withCompose(t, "services: {web: {command: perl echo.pl}, app: {command: sleep 1, x-sim: {role: client}}}")
+	const plan, lacking = "testdata/sim/compose/old.yaml", "servers that never listen again"
+	in.write(plan, "version: 1\nscenario: compose\nseed: 1\nsemantics: 2\nfaults: []\n")
+	in.says(0, "replay "+plan, "not tested: servers that keep", "semantics 2")
+	in.says(0, "test --seeds 1-1 --accept no-faults", "not tested  by "+plan, lacking)
 }
 
 func TestAFaultSelectsATextThatIsMasked(t *testing.T) {

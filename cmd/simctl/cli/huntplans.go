@@ -88,7 +88,7 @@ func failedPlans(rep *engine.HuntReport) []hunt.SavedPlan {
 	return plansThat(rep, hunt.SavedPlan.Fails)
 }
 
-// savedPlanFacts is the line of a summary on the saved plans.
+// savedPlanFacts are the lines of a summary on the saved plans.
 func savedPlanFacts(rep *engine.HuntReport) []fact {
 	var counts []string
 	for _, kind := range [][2]string{{hunt.PlanPassed, "passed"}, {hunt.PlanFailed, "failed"}, {hunt.PlanKnown, "with a known cause"}, {hunt.PlanInconclusive, "undecided"}} {
@@ -99,7 +99,11 @@ func savedPlanFacts(rep *engine.HuntReport) []fact {
 	if counts == nil {
 		return nil
 	}
-	return []fact{{"saved plans", strings.Join(counts, ", ")}}
+	facts := []fact{{"saved plans", strings.Join(counts, ", ")}}
+	for _, p := range plansThat(rep, func(p hunt.SavedPlan) bool { return p.Lacking != "" }) {
+		facts = append(facts, fact{"not tested", fmt.Sprintf("by %s: %s", printable(p.File), printable(p.Lacking))})
+	}
+	return facts
 }
 
 // planFindings has a line for each saved plan that does not pass.

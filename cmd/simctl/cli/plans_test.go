@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -109,6 +110,7 @@ func TestReplayExpectations(t *testing.T) {
 	in.run("run", "broken", "--seed", "7", "--out", "plan.yaml")
 	recorded := in.read("plan.yaml")
 	hash := decode[runDocument](t, in.run("run", "broken", "--seed", "7", "--json").stdout).TraceHash
+	outcome := regexp.MustCompile(`\{answered: violated\}.*build: `).FindString(recorded)
 	for name, tt := range map[string]struct {
 		old, new string
 		code     int
@@ -120,7 +122,7 @@ func TestReplayExpectations(t *testing.T) {
 		"a property not judged": {"{answered: violated}", "{aswered: violated}", 1, "property aswered: the plan expects violated, this run has not checked"},
 		"another hash":          {hash, "0123456789abcdef", 1, "trace hash: the plan expects 0123456789abcdef, this run has " + hash},
 		"a hash of other code":  {"build: sha256-", "build: git-", 0, "Another build recorded it"},
-		"a verdict of others":   {"{answered: violated}, hash: " + hash + ", build: sha256-", "{answered: unknown}, hash: " + hash + ", build: git-", 1, "MISMATCH: the results differ from those in the plan, which this build did not record.\n"},
+		"a verdict of others":   {outcome + "sha256-", strings.Replace(outcome, "violated", "unknown", 1) + "git-", 1, "MISMATCH: the results differ from those in the plan, which this build did not record.\n"},
 		"another seed":          {"seed: 7", "seed: 8", 1, "verdict: the plan expects violated, this run has holds"},
 		"edited, as violated":   {"asks: 4", "asks: 5", 0, "The results match the plan. It was edited, so the trace hash is not compared."},
 		"a comment":             {"seed: 7", "seed: 7 # the first", 0, "Exact replay: the results and the trace hash match the plan."},

@@ -20,11 +20,16 @@ import (
 //   - the clients have tried every server, so they have not just missed the leader;
 //   - in a run without faults that is as long, the clients succeed when they run again.
 
-// EndsUnserved reports whether the clients of replicas have ended, each with a failure, and may run again.
+// EndsUnserved reports whether the clients must run again.
 func (c *Checker) EndsUnserved() bool {
+	return c.Account.Rules.Has(semantics.UnservedClients) && c.LacksService()
+}
+
+// LacksService reports whether the clients of replicas have ended, each with a failure, and may run again.
+func (c *Checker) LacksService() bool {
 	w := c.World
 	damaging := faultkind.In[faults.Kind](faultkind.MayEndService)
-	if !c.MayRerun || c.baseline != nil || !c.Account.Rules.Has(semantics.UnservedClients) || slices.ContainsFunc(damaging, c.Model.Allows) {
+	if !c.MayRerun || c.baseline != nil || slices.ContainsFunc(damaging, c.Model.Allows) {
 		return false
 	}
 	if !w.ClientsDone() || !guests.HasReplicas(w.Internals().Guests(), func(id uint32) bool { return sim.NodeID(id).IsServer() }) {

@@ -1,4 +1,4 @@
-// Package semanticstest checks both sides of a rule.
+// Package semanticstest checks both sides of a rule, or that there is none.
 package semanticstest
 
 import (
@@ -20,5 +20,15 @@ func Sides[T comparable](t testing.TB, rule semantics.Rule, before, since T, obs
 			t.Errorf("semantics %d: got %#v, want %#v", version, got, want)
 		}
 		want = since
+	}
+}
+
+// Always checks that observe returns the same for the first version and for the current one.
+func Always[T comparable](t testing.TB, want T, observe func(version int) T) {
+	t.Helper()
+	for _, version := range []int{semantics.First, semantics.Current} {
+		if got := observe(version); got != want {
+			t.Errorf("semantics %d: got %#v, want %#v", version, got, want)
+		}
 	}
 }

@@ -10,8 +10,7 @@ type Secret struct {
 	Name  string
 	Value []byte // not empty
 
-	Encoded bool // it is masked only under the rule EncodedSecrets
-	IsWord  bool // it is so short that it is masked only where no letter or digit adjoins it
+	IsWord bool // it is so short that it is masked only where no letter or digit adjoins it
 }
 
 // index is where a text first has the secret at or after an offset, or -1.

@@ -21,9 +21,6 @@ type Settings struct {
 	Unowned  []string // the targets of volumes that stand for a real folder, whose owner differs between machines
 	Secrets  Secrets
 
-	EarlierSecrets Secrets // in place of those, without the rule PrivateValues
-	AlwaysMasks    bool    // the run need not repeat a trace that was recorded without the rule MaskedSecrets
-
 	// Health is like Options.Health, for a server whose log says when it is ready. It sets the view field "healthy".
 	Health        []string
 	HealthTimeout time.Duration // of one try of either; 0: 30 seconds
@@ -58,9 +55,6 @@ func (s Settings) Under(rules semantics.Rules) Settings {
 	if !rules.Has(semantics.RestartPolicies) {
 		s.Restart, s.Attempts = "", 0
 	}
-	if !rules.Has(semantics.Jobs) {
-		s.MayEnd = false
-	}
 	if !rules.Has(semantics.ContainerAddresses) {
 		s.Addresses = nil
 	}
@@ -81,15 +75,6 @@ func (s Settings) Under(rules semantics.Rules) Settings {
 	}
 	if !rules.Has(semantics.ReadOnlyVolumes) {
 		s.ReadOnly = nil
-	}
-	if !rules.Has(semantics.PrivateValues) {
-		s.Secrets = s.EarlierSecrets
-	}
-	if !rules.Has(semantics.MaskedSecrets) && !s.AlwaysMasks {
-		s.Secrets = nil
-	}
-	if !rules.Has(semantics.EncodedSecrets) {
-		s.Secrets = slices.DeleteFunc(slices.Clone(s.Secrets), func(x Secret) bool { return x.Encoded })
 	}
 	if !rules.Has(s.ArgsRule) {
 		s.Args = nil

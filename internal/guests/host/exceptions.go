@@ -8,7 +8,6 @@ import (
 
 	"distsim/internal/guests"
 	"distsim/internal/guests/uncaught"
-	"distsim/internal/semantics"
 )
 
 // A tail is the latest lines of a native server, with the frames of its stacks.
@@ -58,7 +57,7 @@ func (n *node) noteDeadThread() {
 	case !complete:
 	case t.noted > 0:
 		noted := &n.account.Exceptions[t.noted-1]
-		noted.Name, noted.Message = x.Name(), n.messageOf(x)
+		noted.Name, noted.Message = x.Name(), n.settings.Secrets.MaskString(x.Message)
 	case n.noteException(x, true):
 		t.noted = len(n.account.Exceptions)
 	}
@@ -76,14 +75,6 @@ func (n *node) notePanic(headline, stack string) {
 	n.noteException(uncaught.OfPanic(headline, strings.Split(stack, "\n")), false)
 }
 
-// messageOf masks the message, unless the tail is masked already. An exception's name has only identifiers.
-func (n *node) messageOf(x uncaught.Exception) string {
-	if !n.logs.rules.Has(semantics.PrivateValues) {
-		return x.Message
-	}
-	return n.settings.Secrets.MaskString(x.Message)
-}
-
 // mostExceptions is how many a run keeps.
 const mostExceptions = 256
 
@@ -96,6 +87,6 @@ func (n *node) noteException(x uncaught.Exception, endsThread bool) bool {
 	if !n.proc.ID().IsServer() || n.stopping() || len(*all) == mostExceptions || !started && !endsThread {
 		return false
 	}
-	*all = append(*all, guests.Exception{Node: n.machine.ID, At: now, Name: x.Name(), Message: n.messageOf(x), EndsThread: endsThread, WhileLate: n.account.Late.Since != 0})
+	*all = append(*all, guests.Exception{Node: n.machine.ID, At: now, Name: x.Name(), Message: n.settings.Secrets.MaskString(x.Message), EndsThread: endsThread, WhileLate: n.account.Late.Since != 0})
 	return true
 }

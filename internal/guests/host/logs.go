@@ -13,7 +13,6 @@ import (
 	"distsim/internal/guests/mounts"
 	"distsim/internal/kernel/hosted"
 	"distsim/internal/lazyregexp"
-	"distsim/internal/semantics"
 	"distsim/sim"
 )
 
@@ -50,7 +49,6 @@ type logs struct {
 
 	now        func() time.Duration
 	recent     recentLines
-	rules      semantics.Rules // stored causes are named after quoted lines, so those depend on the semantics
 	findsError bool
 	firstError []byte // of this incarnation, if findsError is set
 
@@ -103,7 +101,7 @@ func (l *logs) record() {
 var colorCode = lazyregexp.New(`\x1b\[[0-9;]*m`)
 
 func (l *logs) withoutColors(line []byte) []byte {
-	if l.native && l.rules.Has(semantics.StripColors) && bytes.IndexByte(line, '\x1b') >= 0 {
+	if l.native && bytes.IndexByte(line, '\x1b') >= 0 {
 		return []byte(colorCode.ReplaceAllString(string(line), ""))
 	}
 	return line
@@ -116,14 +114,12 @@ func (l *logs) line(printed []byte) {
 	} else if l.together = append(append(l.together, line...), '\n'); len(l.together) > 16*maxLine {
 		l.record()
 	}
-	telling := !l.rules.Has(semantics.InformativeQuotes) || !saysNothing(line)
+	telling := !saysNothing(line)
 	if telling && len(line) > 0 && (!l.native || l.recent.count == 0 || !followsError(line)) {
 		l.recent.add(line, l.now())
 	}
-	if l.keepsTail && l.rules.Has(semantics.PrivateValues) { // a value such as "Traceback" must not hide an exception
+	if l.keepsTail { // a value such as "Traceback" must not hide an exception
 		l.tail.add(l.withoutColors(printed), l.now())
-	} else if l.keepsTail {
-		l.tail.add(line, l.now())
 	}
 	if telling && l.findsError {
 		l.noteError(line)

@@ -148,7 +148,6 @@ func (n *node) run(p *sim.Proc) {
 	n.settings = n.spec.settings(in)
 	n.machine.Completed, n.machine.Overstays = false, false
 	n.machine.Boots = append(n.machine.Boots, n.kernel.Now())
-	n.logs.rules = in.Rules
 	n.logs.secrets = n.settings.Secrets
 	n.logs.findsError = n.spec.Restart > 0 || n.kernel.IsSetup()
 	n.logs.keepsTail = in.ID.IsServer() && n.native()

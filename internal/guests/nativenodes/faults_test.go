@@ -11,7 +11,6 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/guests/guesttrace"
-	"distsim/internal/semantics"
 	"distsim/sim"
 	"distsim/sim/guest"
 )
@@ -51,9 +50,6 @@ func TestBusyLoopInAShutdownEndsWithTheKill(t *testing.T) {
 	sh.Hang = 300 * time.Millisecond
 	node := sh.Node("-c", "trap 'echo bye; while :; do i=$((i+1)); done' TERM; echo up; sleep 99 & wait")
 	plan := faults.Plan{Version: faults.Version, Seed: 1, Faults: []faults.Entry{at(1, time.Second, faults.Terminate{Target: n1, Grace: time.Second})}}
-	plan.Semantics = semantics.BusyShutdown.Before()
-	wantParts(t, outcome(replay(t, node, plan)), "FAIL hang")
-	plan.Semantics = semantics.BusyShutdown.Since()
 	r := replay(t, node, plan)
 	wantOutcome(t, r, "up|bye|distsim: sh is in a busy loop, and does nothing more until it is killed|up")
 	wantParts(t, fmt.Sprint(r.Coverage.Doubts), "n1 had a busy loop after SIGTERM")

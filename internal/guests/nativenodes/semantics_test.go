@@ -41,15 +41,15 @@ func TestRuleResourceLimitsOfANativeProgram(t *testing.T) {
 	semanticstest.Sides(t, semantics.ResourceLimits, "", "XFSZ|no memory", outcomeOf(t, node))
 }
 
-func TestRuleStripColors(t *testing.T) {
+func TestEveryPlanStripsColors(t *testing.T) {
 	const colored = "\x1b[31mred\x1b[0m"
 	node := guest.Native(t, "sh").Node("-c", `echo "$0"`+stay, colored)
-	semanticstest.Sides(t, semantics.StripColors, colored, "red", outcomeOf(t, node))
+	semanticstest.Always(t, "red", outcomeOf(t, node))
 }
 
-func TestRuleInformativeQuotes(t *testing.T) {
+func TestEveryPlanQuotesAnInformativeLine(t *testing.T) {
 	node := guest.Native(t, "sh").Node("-c", "echo boom; echo =====; exit 1")
-	semanticstest.Sides(t, semantics.InformativeQuotes, "=====", "boom", func(version int) string {
+	semanticstest.Always(t, "boom", func(version int) string {
 		_, rest, _ := strings.Cut(outcome(under(t, version, node)), `after printing "`)
 		quote, _, _ := strings.Cut(rest, `"`)
 		return quote

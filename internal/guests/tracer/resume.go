@@ -16,7 +16,6 @@ import (
 	"distsim/internal/guests/system/linux"
 	"distsim/internal/guests/system/wire"
 	"distsim/internal/guests/tracee"
-	"distsim/internal/semantics"
 )
 
 // args are those of a system call.
@@ -180,7 +179,7 @@ func (t *thread) run() (fault *siginfo, why pauseReason) {
 		return nil, spinning
 	case k.meter.pauses(t.ticks):
 		return nil, measured
-	case k.terminated && k.rules.Has(semantics.BusyShutdown) && len(k.threads) > 1:
+	case k.terminated && len(k.threads) > 1:
 		t.freeze()
 	default:
 		t.hang()

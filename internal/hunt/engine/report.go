@@ -251,6 +251,7 @@ func coverageOf(c *run.Coverage) *run.Coverage {
 	}
 	out := noCoverage()
 	out.Add(c)
+	out.Lacking = c.Lacking
 	return &out
 }
 

@@ -11,7 +11,6 @@ import (
 	"unicode/utf8"
 
 	"distsim/faults"
-	"distsim/internal/semantics"
 	"distsim/sim"
 	"distsim/sim/history/ops"
 )
@@ -71,7 +70,7 @@ func (w *writer) run(p faults.Plan) {
 	}
 	w.faults(p.Faults)
 	w.overrides(p.Overrides)
-	w.workload(p.Workload, p.Quotas, semantics.Of(p.Semantics).Has(semantics.QuotaComment))
+	w.workload(p.Workload, p.Quotas)
 	if r := p.Reseed; r != nil {
 		w.quote(r.After.Name)
 		w.line("reseed: {after: {%s}, salt: %d}", identityText(r.After), r.Salt)
@@ -164,18 +163,14 @@ func (w *writer) overrides(list []faults.Override) {
 	}
 }
 
-func (w *writer) workload(load *faults.Workload, quotas []faults.Quota, explained bool) {
+func (w *writer) workload(load *faults.Workload, quotas []faults.Quota) {
 	switch {
 	case len(quotas) > 0:
 		parts := make([]string, len(quotas))
 		for i, q := range quotas {
 			parts[i] = fmt.Sprintf("%v: %d", sim.Client(q.Client), q.Ops)
 		}
-		remark := ""
-		if explained {
-			remark = " # each of these clients is ended after so many operations"
-		}
-		w.line("workload: {%s}%s", strings.Join(parts, ", "), remark)
+		w.line("workload: {%s} # each of these clients is ended after so many operations", strings.Join(parts, ", "))
 	case load == nil:
 		w.line("workload: drawn")
 	case len(load.Calls) == 0:

@@ -11,7 +11,7 @@ import (
 func TestFormsOfQuotas(t *testing.T) {
 	want := faults.Plan{Version: 1, Scenario: "raft", Seed: 1, Calm: true, Quotas: []faults.Quota{{Client: 1, Ops: 3}, {Client: 2}}}
 	data, err := Encode(want)
-	if text := head + "calm: true\nworkload: {c1: 3, c2: 0}\n"; err != nil || string(data) != text {
+	if text := head + "calm: true\nworkload: {c1: 3, c2: 0} # each of these clients is ended after so many operations\n"; err != nil || string(data) != text {
 		t.Errorf("it is written as\n%s%v, want\n%s", data, err, text)
 	}
 	for _, text := range []string{

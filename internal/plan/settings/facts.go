@@ -48,8 +48,8 @@ type Facts struct {
 	// NoPowerLoss keeps the liveness phase from crashing servers, under the rule LivenessWithinModel.
 	NoPowerLoss bool
 
-	// ChecksByRules says that an invariant depends on the rules, so the plan must name them. A world's build function sets it.
-	ChecksByRules bool
+	// WatchesStalls says that a test kit checks `serves-clients`. A world's build function sets it.
+	WatchesStalls bool
 
 	// If MaxDown is set, TooManyDown is the first fault that has exceeded it by the rule of package down.
 	MaxDown     int

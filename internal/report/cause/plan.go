@@ -7,7 +7,6 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/run"
-	"distsim/internal/semantics"
 )
 
 // Violations lists the narrower names of a run's causes, without inconclusive checks.
@@ -20,13 +19,10 @@ func Violations(r *run.Result) (names []string) {
 	return names
 }
 
-// Recorded is r.Recorded with the run's causes. Only a plan with the rule RecordedCauses has them, so
-// earlier versions still read all others.
+// Recorded is r.Recorded with the run's causes.
 func Recorded(r *run.Result) faults.Plan {
 	plan := r.Recorded()
-	if plan.Rules().Has(semantics.RecordedCauses) {
-		plan.Expect.Causes = Violations(r)
-	}
+	plan.Expect.Causes = Violations(r)
 	return plan
 }
 
@@ -85,9 +81,6 @@ func Unpinned(plan faults.Plan) (_ faults.Plan, exists bool) {
 	}
 	p := *e.Unpinned
 	p.Scenario = plan.Scenario
-	p.Expect = &faults.Expect{Verdict: e.Verdict, Properties: e.Properties, Near: e.Near, Futures: e.Futures, Seeds: e.Seeds, Tested: e.Tested}
-	if p.Rules().Has(semantics.RecordedCauses) {
-		p.Expect.Causes = e.Causes
-	}
+	p.Expect = &faults.Expect{Verdict: e.Verdict, Properties: e.Properties, Near: e.Near, Futures: e.Futures, Seeds: e.Seeds, Tested: e.Tested, Causes: e.Causes}
 	return p, true
 }

@@ -7,15 +7,14 @@ import (
 	"distsim/faults"
 	"distsim/internal/dev/semanticstest"
 	"distsim/internal/run"
-	"distsim/internal/semantics"
 	"distsim/sim"
 )
 
-func TestRuleRecordedCauses(t *testing.T) {
+func TestEveryPlanRecordsItsCauses(t *testing.T) {
 	system := run.System{Chaos: time.Second, Build: func(s *run.Setup) {
 		s.World.AddClient(sim.Go(func(*sim.Proc) { panic("out of luck") }))
 	}}
-	semanticstest.Sides(t, semantics.RecordedCauses, 0, 1, func(version int) int {
+	semanticstest.Always(t, 1, func(version int) int {
 		r, err := system.Run(faults.Plan{Version: faults.Version, Semantics: version, Seed: 1}, run.Options{})
 		if err != nil {
 			t.Fatal(err)

@@ -7,7 +7,6 @@ import (
 	"distsim/faults"
 	"distsim/internal/describe/values"
 	"distsim/internal/run"
-	"distsim/internal/semantics"
 	"distsim/internal/shrink"
 )
 
@@ -64,7 +63,7 @@ func removeOnly(s Subject, failing *run.Result, property string, o Options) (shr
 	}
 	whole := newJudge(s, failing, property)
 	small, err := search(s.BriefFor(failing), whole, failing, o)
-	mayBeLate := f != nil && f.Verdict == checker.Stalled && !failing.WentOn && small.Plan.Rules().Has(semantics.LateWork)
+	mayBeLate := f != nil && f.Verdict == checker.Stalled && !failing.WentOn
 	if err != nil || !mayBeLate && !killed {
 		return small, err
 	}

@@ -6,7 +6,6 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/hunt/engine"
-	"distsim/internal/plan/settings"
 	"distsim/nodes/kv"
 	"distsim/nodes/primary"
 	"distsim/scenarios/internal/kit"
@@ -50,7 +49,6 @@ func splitBrain() *engine.Scenario {
 				b.World.AddServer(primary.New(primary.Config{}))
 			}
 			b.World.AddInvariant(atMostOnePrimary{}, &nothingThrownAway{})
-			settings.Of(b.World).ChecksByRules = true
 			kit.AddKVClients(b, splitThink())
 		},
 		Judge:      kit.JudgeKV,

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 
-	"distsim/internal/semantics"
 	"distsim/internal/text/english"
 	"distsim/nodes/primary"
 	"distsim/sim"
@@ -27,9 +26,6 @@ type receipt struct {
 func (*nothingThrownAway) Name() string { return ackedKept }
 
 func (c *nothingThrownAway) Check(w *sim.World, node sim.NodeID) *sim.Violation {
-	if !w.Internals().State().Rules.Has(semantics.ReceivedReplies) {
-		return lostAfterSending(w, node)
-	}
 	server := node
 	if node.IsClient() {
 		server = c.noteAnswer(w, node)
@@ -84,15 +80,6 @@ func (c *nothingThrownAway) discardedBy(w *sim.World, id sim.NodeID) *sim.Violat
 	v := discards(id, len(slices.Compact(keys)), last)
 	v.Detail += fmt.Sprintf(" (%v)", op)
 	return v
-}
-
-// lostAfterSending is the check of plans without the rule ReceivedReplies. A violation is part of their traces.
-func lostAfterSending(w *sim.World, node sim.NodeID) *sim.Violation {
-	s, ok := w.Node(node).(*primary.Server)
-	if !ok || len(s.Lost()) == 0 {
-		return lostAfterCrash(w, node)
-	}
-	return discards(node, len(s.Lost()), s.Lost()[len(s.Lost())-1])
 }
 
 func discards(server sim.NodeID, keys int, example primary.Entry) *sim.Violation {

@@ -256,17 +256,17 @@ func TestRecreateCanKeepTheFilesOfAnImage(t *testing.T) {
 	}
 }
 
-func TestRuleEncodedSecrets(t *testing.T) {
+func TestEveryPlanMasksEncodedSecrets(t *testing.T) {
 	p := loaded(t, `  user: {command: "sh -c 'printf $API_TOKEN | base64'", x-sim: {role: client}}`, map[string]string{".env": "API_TOKEN=hunter234\n"})
-	semanticstest.Sides(t, semantics.EncodedSecrets, "aHVudGVyMjM0\n", "<API_TOKEN>\n", printedBy(t, p))
+	semanticstest.Always(t, "<API_TOKEN>\n", printedBy(t, p))
 }
 
-func TestRuleMaskedSecrets(t *testing.T) {
+func TestEveryPlanMasksSecrets(t *testing.T) {
 	p := loaded(t, `  user: {command: "echo $API_TOKEN $DB_PASSWORD", x-sim: {role: client}}`, map[string]string{".env": "API_TOKEN=hunter2\nDB_PASSWORD=password\n"})
-	semanticstest.Sides(t, semantics.MaskedSecrets, "hunter2 password\n", "<API_TOKEN> password\n", printedBy(t, p))
+	semanticstest.Always(t, "<API_TOKEN> password\n", printedBy(t, p))
 }
 
-func TestRulePrivateValues(t *testing.T) {
+func TestEveryPlanMasksPrivateValues(t *testing.T) {
 	p := loaded(t, `  user: {command: "echo $API_TOKEN $PLAIN", x-sim: {role: client}}`, map[string]string{".env": "API_TOKEN=hunter2\nPLAIN=hunter3\n"})
-	semanticstest.Sides(t, semantics.PrivateValues, "<API_TOKEN> hunter3\n", "<API_TOKEN> <PLAIN>\n", printedBy(t, p))
+	semanticstest.Always(t, "<API_TOKEN> <PLAIN>\n", printedBy(t, p))
 }

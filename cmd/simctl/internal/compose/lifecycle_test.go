@@ -50,10 +50,10 @@ func TestRestartPolicies(t *testing.T) {
 		{listen("1") + "; exit 1", "restart: 'no'", semantics.RestartPolicies.Since(), 1, "it stays down, as no restart policy applies"},
 		{"exit 0", "restart: on-failure", semantics.RestartPolicies.Since(), 1, ""},
 		{"exit 0", "restart: on-failure", semantics.RestartPolicies.Before(), 3, ""},
-		{"exit 0", "", semantics.Jobs.Since(), 1, ""},
-		{"exit 0", "", semantics.Jobs.Before(), 1, "must stay in the foreground"},
-		{"exit 0", "x-sim: {role: server}", semantics.Jobs.Since(), 1, "must stay in the foreground"},
-		{listen("1"), "", semantics.Jobs.Since(), 1, "must stay in the foreground"},
+		{"exit 0", "", semantics.Current, 1, ""},
+		{"exit 0", "", semantics.First, 1, ""},
+		{"exit 0", "x-sim: {role: server}", semantics.Current, 1, "must stay in the foreground"},
+		{listen("1"), "", semantics.Current, 1, "must stay in the foreground"},
 	} {
 		o := runUnder(t, c.semantics, withServer(t, thirdStays+c.script, c.keys))
 		if bootsOf(o) != c.boots || o.Failed() != (c.failure != "") || !strings.Contains(fmt.Sprint(o.Findings), c.failure) {

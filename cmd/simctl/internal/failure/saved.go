@@ -56,6 +56,9 @@ func enterPlan(session *hunt.Session, job hunt.Job, p *subject.Plan) (*scenarios
 		return nil, 0, err
 	}
 	result := hunt.Result{Plan: p.Plan}
+	if c := r.Result.Coverage; c != nil {
+		result.Lacking = c.Lacking
+	}
 	for _, s := range symptoms {
 		result.Symptoms = append(result.Symptoms, hunt.Symptom{Names: cause.Stored(s.Cause, s.NarrowCause), Property: s.Property, Detail: s.Detail})
 	}

@@ -3,11 +3,13 @@
 package subject
 
 import (
+	"io"
 	"os"
 	"path/filepath"
 	"testing"
 
 	"distsim/cmd/simctl/internal/compose/project"
+	"distsim/faults"
 	"distsim/internal/semantics"
 )
 
@@ -53,7 +55,32 @@ func TestAProjectKeepsTheDigestOfEarlierPlans(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got := digestsOf(p).under(semantics.Of(2)); got != released {
+	if got := formerDigests(p).under(semantics.Of(2)); got != released {
 		t.Errorf("the digest is %s, want %s; put new settings into project.Since4", got, released)
+	}
+}
+
+// The digest of such a plan is that of settings in which no value was masked.
+func TestAPlanWithTheFormerDigestMatchesItsProject(t *testing.T) {
+	t.Chdir(t.TempDir())
+	t.Setenv("TOKEN", "hunter2")
+	const text = "name: shop\nservices:\n  user: {command: 'true', environment: [TOKEN], x-sim: {role: client}}\n"
+	if err := os.WriteFile("compose.yaml", []byte(text), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	env, rules := Env{Notes: io.Discard}, semantics.Of(7)
+	k := env.composeOf(source{})
+	if _, err := k.load(func(*project.Project) bool { return true }); err != nil {
+		t.Fatal(err)
+	}
+	former, current := k.former.under(rules), k.digests.under(rules)
+	if former == current {
+		t.Fatal("the masks do not change the digest")
+	}
+	for stored, want := range map[string]string{former: current, "of another project": "of another project"} {
+		e := &faults.Expect{Files: map[string]string{projectFile: stored}}
+		if k.upgrade(e, rules); e.Files[projectFile] != want {
+			t.Errorf("the digest %s becomes %s, want %s", stored, e.Files[projectFile], want)
+		}
 	}
 }

@@ -25,19 +25,16 @@ func hasDigest(name, value, digest string) bool {
 // of returns the source of a project that s has loaded. A value that a plan spells out stays so, or a shrunk copy
 // of that plan would need an environment that the plan does not.
 func (s source) of(p *project.Project) source {
-	loaded := source{files: p.Files, profiles: p.Profiles, envFiles: s.envFiles, masksAll: s.masksAll, variables: maps.Clone(p.Variables), secrets: map[string]string{}}
+	loaded := source{files: p.Files, profiles: p.Profiles, envFiles: s.envFiles, variables: maps.Clone(p.Variables), secrets: map[string]string{}}
 	for name, value := range p.Variables {
 		_, isSpelledOut := s.variables[name]
-		digest := s.secrets[name]
-		if digest == "" && (isSpelledOut || !slices.Contains(p.Secrets, name)) {
+		if s.secrets[name] == "" && (isSpelledOut || !slices.Contains(p.Secrets, name)) {
 			continue
 		}
-		if digest == "" || !hasDigest(name, value, digest) {
-			digest, loaded.masksAll = shortDigest([]byte(name+"="+value)), true
-		}
-		loaded.secrets[name] = digest
+		loaded.secrets[name] = shortDigest([]byte(name + "=" + value))
 		delete(loaded.variables, name)
 	}
+	loaded.private = len(loaded.secrets) > 0 || len(p.Masked) > 0
 	return loaded
 }
 
@@ -57,7 +54,7 @@ func (s source) noteStored(e *Env) {
 
 // withSecrets returns a copy whose variables include the secrets, with the user's own values.
 func (s source) withSecrets(e *Env, dir string) (source, error) {
-	if len(s.secrets) == 0 && !s.masksAll {
+	if len(s.secrets) == 0 && !s.private {
 		return s, nil
 	}
 	s.envFiles = slices.DeleteFunc(slices.Clone(s.envFiles), func(file string) bool {

@@ -26,7 +26,7 @@ type source struct {
 	envFiles        []string          // that the user has named; a plan of the first format does not name them
 	variables       map[string]string // nil: those of the environment and of .env
 	secrets         map[string]string // the digests of further variables, whose values are the user's own
-	masksAll        bool              // its runs mask all that is not public, whatever their semantics
+	private         bool              // the project has secrets, or values that runs mask
 }
 
 // The parameters of a source. Lists have commas, and all texts have %XX for a byte that needs it.
@@ -40,7 +40,7 @@ const (
 
 	sourceFormat  = "1"
 	secretsFormat = "2" // adds the last two parameters
-	privateFormat = "3" // has short digests, and source.masksAll
+	privateFormat = "3" // has short digests
 )
 
 // NamesProject reports whether a parameter is one of Subject.Project.
@@ -57,14 +57,10 @@ func (s source) params() scenarios.Values {
 	for _, name := range slices.Sorted(maps.Keys(s.variables)) {
 		params = append(params, scenarios.Value{Name: variablePrefix + name, Text: encode(s.variables[name])})
 	}
-	switch {
-	case s.masksAll:
-		params[0].Text = privateFormat
-	case len(s.secrets) > 0:
-		params[0].Text = secretsFormat
-	default:
+	if !s.private {
 		return params
 	}
+	params[0].Text = privateFormat
 	for _, name := range slices.Sorted(maps.Keys(s.secrets)) {
 		params = append(params, scenarios.Value{Name: secretPrefix + name, Text: s.secrets[name]})
 	}
@@ -117,7 +113,7 @@ func sourceOf(params scenarios.Values) (s source, err error) {
 		case p.Name == profilesParam:
 			s.profiles, err = decodeList(p.Text)
 		case p.Name == formatParam && p.Text == privateFormat:
-			s.masksAll = true
+			s.private = true
 		case p.Name == formatParam && p.Text != sourceFormat && p.Text != secretsFormat:
 			return s, paramError{p.Name, fmt.Errorf("it is %q, but this simctl reads %s to %s; use the one that wrote the plan", p.Text, sourceFormat, privateFormat)}
 		}

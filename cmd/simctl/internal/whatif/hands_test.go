@@ -85,7 +85,6 @@ func TestARequestToAServerThatTheClientNeverAsksIsRefused(t *testing.T) {
 	}
 }
 
-// The trace of an older plan has the violation, so that plan keeps it.
 func TestAWriteIsAcknowledgedWhenItsClientHasTheReply(t *testing.T) {
 	const written = "quiet;split n1 at 500ms;request c1 to n2 put: {key: x, value: red} at 900ms;"
 	const reply = "n2>c1 kv.Reply 1"
@@ -101,7 +100,7 @@ func TestAWriteIsAcknowledgedWhenItsClientHasTheReply(t *testing.T) {
 		for change := range strings.SplitSeq(written+changes, ";") {
 			b = with(t, b, change)
 		}
-		for version, want := range map[int]bool{semantics.ReceivedReplies.Before(): true, semantics.ReceivedReplies.Since(): lost} {
+		for _, version := range []int{0, semantics.Current} {
 			plan := b.Plan()
 			plan.Semantics = version
 			again, err := s.Run(plan, scenarios.Options{})
@@ -109,8 +108,8 @@ func TestAWriteIsAcknowledgedWhenItsClientHasTheReply(t *testing.T) {
 				t.Fatal(err)
 			}
 			got := slices.ContainsFunc(again.Result.Findings, func(f run.Finding) bool { return f.Property == "acknowledged-writes-kept" })
-			if got != want {
-				t.Errorf("%s, semantics %d: a write is lost: %t, want %t", changes, version, got, want)
+			if got != lost {
+				t.Errorf("%s, semantics %d: a write is lost: %t, want %t", changes, version, got, lost)
 			}
 		}
 	}

@@ -13,7 +13,6 @@ import (
 	"distsim/internal/run"
 	"distsim/internal/run/extent"
 	"distsim/internal/run/player"
-	"distsim/internal/semantics"
 	"distsim/internal/shrink/minimize"
 	"distsim/sim"
 )
@@ -167,21 +166,17 @@ func override(purpose sim.Purpose, kind sim.OutcomeKind, value int64) faults.Pla
 }
 
 func TestLongLatencyIsWithinTheModelOfAStraggler(t *testing.T) {
-	before, since := semantics.LongLatencies.Before(), semantics.LongLatencies.Since()
 	for _, c := range []struct {
-		kind      faults.Kind
-		latency   time.Duration
-		semantics int
-		within    bool
+		kind    faults.Kind
+		latency time.Duration
+		within  bool
 	}{
-		{"straggler", time.Second, since, true},
-		{"straggler", time.Second, before, false},
-		{"straggler", 2 * time.Second, since, false},
-		{"delay", time.Second, since, false},
-		{"hold", time.Second, since, false}, // it would not let later messages overtake
+		{"straggler", time.Second, true},
+		{"straggler", 2 * time.Second, false},
+		{"delay", time.Second, false},
+		{"hold", time.Second, false}, // it would not let later messages overtake
 	} {
 		plan := override(sim.ForLatency, sim.Value, int64(c.latency))
-		plan.Semantics = c.semantics
 		if r := mustRun(t, system(correct, "kept", c.kind), plan, nil); (r.OutsideModel == nil) != c.within {
 			t.Errorf("%+v: outside the model: %v", c, r.OutsideModel)
 		}
@@ -198,11 +193,6 @@ func TestLinkIsNotHealthyUnderOverrides(t *testing.T) {
 		{override(sim.ForLatency, sim.Value, int64(500*ms)), 530 * ms, 570 * ms},
 		{override(sim.ForLatency, sim.Value, int64(6*ms)), 0, 0},
 	} {
-		c.plan.Semantics = semantics.OverriddenHealth.Before()
-		if since := mustRun(t, system(correct, "kept"), c.plan, nil).World.HealthySince(primary, backup); since != 0 {
-			t.Errorf("%v: an older plan has a healthy link only since %v", c.plan.Overrides, since)
-		}
-		c.plan.Semantics = semantics.OverriddenHealth.Since()
 		w := mustRun(t, system(correct, "kept"), c.plan, nil).World
 		if since := time.Duration(w.HealthySince(primary, backup)); since < c.least || since > c.most || w.HealthySince(primary, sim.Server(3)) != 0 {
 			t.Errorf("%v: healthy since %v, want %v … %v, on that link only", c.plan.Overrides, since, c.least, c.most)

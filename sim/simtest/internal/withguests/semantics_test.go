@@ -152,7 +152,7 @@ func TestRuleRecoveryChecks(t *testing.T) {
 }
 
 // The audit ends after 40 minutes, and idle time is expensive. A second server has a timer at that time, or much later.
-func TestRulesOfOvertime(t *testing.T) {
+func TestExtraTimeLastsForKnownTimers(t *testing.T) {
 	needGuests(t)
 	costly := nativeWorker(t).Node("costly")
 	audit := sim.Go(func(p *sim.Proc) { p.Sleep(40 * time.Minute) })
@@ -170,6 +170,7 @@ func TestRulesOfOvertime(t *testing.T) {
 			return slices.ContainsFunc(r.Findings, func(f run.Finding) bool { return strings.Contains(f.Detail, "it is late, not lost") })
 		}
 	}
-	semanticstest.Sides(t, semantics.BoundedOvertime, true, false, seesTheEnd("100h"))
-	semanticstest.Sides(t, semantics.AwaitTimers, false, true, seesTheEnd("40m"))
+	for timer, want := range map[string]bool{"100h": false, "40m": true} {
+		semanticstest.Always(t, want, seesTheEnd(timer))
+	}
 }

@@ -56,8 +56,8 @@ secrets: {password: {file: ./password}}
 configs: {motd: {content: "costs $$1"}}
 `}.load(t)
 
-	p.places, p.EarlierMasked = nil, nil
-	p.Masked = slices.DeleteFunc(p.Masked, func(s container.Secret) bool { return s.Encoded })
+	p.places = nil
+	p.Masked = slices.DeleteFunc(p.Masked, func(s container.Secret) bool { return string(s.Value) != "s3cret" }) // its encodings
 	equal(t, "project", p, &Project{
 		Dir: p.Dir, Files: []string{"compose.yaml"}, Variables: map[string]string{},
 		Name: "shop", Masked: container.Secrets{{Name: "password", Value: []byte("s3cret")}},

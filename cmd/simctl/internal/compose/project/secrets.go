@@ -42,7 +42,6 @@ func (r *reader) isPublic(name string) bool {
 // findSecrets sets p.Secrets and the masks, after p.Variables.
 func (r *reader) findSecrets(p *Project) {
 	p.Masked = r.masks(p.Variables)
-	p.EarlierMasked = r.earlierMasks(p)
 	for _, name := range slices.Sorted(maps.Keys(p.Variables)) {
 		if p.Variables[name] != "" && !r.isPublic(name) {
 			p.Secrets = append(p.Secrets, name)
@@ -82,9 +81,8 @@ func sortedVariables(values map[string]string) (all []variable) {
 
 // A masker collects the values to mask.
 type masker struct {
-	public    string // the Compose files, in lower case
-	isEarlier bool   // see earlierMasks
-	all       container.Secrets
+	public string // the Compose files, in lower case
+	all    container.Secrets
 }
 
 func (r *reader) newMasker() *masker {
@@ -143,12 +141,12 @@ func (m *masker) addLine(name, line string) {
 		forms = append(forms, encodings(decoded)...)
 	}
 	for _, form := range forms {
-		m.addForm(container.Secret{Name: name, Value: []byte(form), Encoded: true})
+		m.addForm(container.Secret{Name: name, Value: []byte(form)})
 	}
 }
 
 func (m *masker) addForm(form container.Secret) {
-	covers := func(s container.Secret) bool { return bytes.Equal(s.Value, form.Value) && (form.Encoded || !s.Encoded) }
+	covers := func(s container.Secret) bool { return bytes.Equal(s.Value, form.Value) }
 	if len(form.Value) >= shortest && !slices.ContainsFunc(m.all, covers) && !m.isOrdinary(string(form.Value)) {
 		m.all = append(m.all, form)
 	}
@@ -157,9 +155,6 @@ func (m *masker) addForm(form container.Secret) {
 // isOrdinary reports whether a text is plain, or a word of the Compose files. Masking a password such as "postgres"
 // would garble every log, and give it away.
 func (m *masker) isOrdinary(text string) bool {
-	if m.isEarlier {
-		return m.wasOrdinary(text)
-	}
 	return len(text) < shortestNumber && plain.MatchString(text) || container.HasWord(m.public, strings.ToLower(text))
 }
 
