@@ -57,11 +57,16 @@ func (t *attempt) comeToRest() error {
 	watches := t.watchesRestarts()
 	unserved := t.endsUnserved()
 	waits := t.invariantsWait()
-	if !rests && !watches && !unserved && !waits {
+	heldUp := t.endsWaiting()
+	if !rests && !watches && !unserved && !waits && !heldUp {
 		return nil
 	}
 	t.guard.pulse.enter(running)
 	w.Lookahead(func() (keep bool) {
+		if heldUp {
+			w.Guard(t.awaitLastWaits)
+			rests = rests && len(w.Violations()) == 0
+		}
 		if t.watched = rests && rest.Open == nil; t.watched {
 			t.result.Restless = rest.watch(w)
 		} else if rests {

@@ -32,19 +32,49 @@ type wait struct {
 }
 
 // judgeWaiting follows a recovery phase that began at healed. A client must be held up for the whole length of
-// that, so the run goes on for one that has been for more than half.
+// that, so the run goes on for one that has been for more than half. A later wait is left to awaitLastWaits.
 func (t *attempt) judgeWaiting(healed sim.Time) {
 	w, limit := t.world, sim.Time(t.system.Quiet)
 	first, ok := t.longestWait(healed)
 	if !ok || w.Now()-first.since <= limit/2 || !w.RunClients(first.since+limit) {
 		return
 	}
-	x, ok := t.longestWait(healed)
-	if !ok || w.Now()-x.since < limit {
-		return
+	if x, ok := t.longestWait(healed); ok && w.Now()-x.since >= limit {
+		t.waitOverdue(x, healed)
 	}
+}
+
+func (t *attempt) waitOverdue(x wait, healed sim.Time) {
 	v := t.waitViolation(x, healed)
 	t.overdue(lateWork{violation: &v, ends: "the clients are served", resume: func(until sim.Time) bool { return t.awaitClients(healed, until) }})
+}
+
+// endsWaiting reports whether a run would pass although a client may be held up for good.
+func (t *attempt) endsWaiting() bool {
+	if !t.judgesWaiting() || !t.passedSoFar() || t.overtime.takenBack || !t.matters(operationsReturn) && !t.matters(clientsFinish) {
+		return false
+	}
+	_, waits := t.longestWait(t.overtime.healed)
+	return waits
+}
+
+// awaitLastWaits goes on until each wait that began within the run has ended, or has lasted for a recovery phase.
+// The caller takes that back unless it has a violation.
+func (t *attempt) awaitLastWaits() {
+	const firstStep = 256 // parts of the limit; most waits end at once
+	w, healed, limit := t.world, t.overtime.healed, sim.Time(t.system.Quiet)
+	for end := w.Now(); len(w.Violations()) == 0; {
+		x, ok := t.longestWait(healed)
+		switch {
+		case !ok || x.since > end:
+			return
+		case w.Now()-x.since >= limit:
+			t.waitOverdue(x, healed)
+			return
+		case !w.RunClients(min(x.since+limit, w.Now()+max(w.Now()-end, limit/firstStep, 1))):
+			return
+		}
+	}
 }
 
 // awaitClients runs until all clients have ended, or have had successes for the length of a recovery phase.

@@ -103,11 +103,13 @@ func TestClientsMustFinish(t *testing.T) {
 	for actions, want := range map[string][]string{
 		"call,call": {"operations-return", "c1 get(k) has not returned 20s after the last fault healed", "c1, goroutine", "withguests.outcomeOf",
 			"n1, goroutine", "[chan send]", "withguests.takeToken", "c1 invokes get(k)", "!panics"},
-		"call,wait,call":    {"operations-return", "has not returned 22.3"}, // it begins within the phase
-		"ok,always idle":    {"clients-finish", "c1 has not ended 20s after", "withguests.act", "!panics"},
-		"ok,always refused": {"clients-finish", "its last error was: dial 10.0.0.1"},
-		"always ok":         {"PASS"},
-		"call,wait,ok":      {"PASS"},
+		"call,wait,call":                             {"operations-return", "has not returned 22.3"},      // it begins within the phase
+		"call,wait,wait,wait,wait,ok,call":           {"operations-return", "c1 get(k) has not returned"}, // it begins in the second half of the phase
+		"wait,wait,wait,wait,ok,wait,wait,wait,wait": {"PASS"},                                            // its last wait ends after the run
+		"ok,always idle":                             {"clients-finish", "c1 has not ended 20s after", "withguests.act", "!panics"},
+		"ok,always refused":                          {"clients-finish", "its last error was: dial 10.0.0.1"},
+		"always ok":                                  {"PASS"},
+		"call,wait,ok":                               {"PASS"},
 	} {
 		check(t, replay(t, standard(), users(actions)).Report(), want...)
 		for _, cfg := range []simtest.Config{{Quiet: 20 * time.Second}, func() simtest.Config { c := standard(); c.AllowWaiting = true; return c }()} {
