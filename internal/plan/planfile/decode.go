@@ -259,6 +259,7 @@ func (d *decoder) expect(n *node, now string) *faults.Expect {
 			e.Hash, e.Edited = "", true
 		}
 	}
+	f.take("seal") // only Unedited reads it
 	if b := f.take("build"); b != nil {
 		e.Build, _ = d.text(b, "build")
 	}

@@ -2,33 +2,34 @@ package planfile
 
 import (
 	"fmt"
+	"hash/crc32"
 	"hash/fnv"
 	"io"
 	"strings"
+
+	"distsim/internal/lazyregexp"
 )
 
 // unpinnedLine begins the section with a second plan.
 const unpinnedLine = "unpinned: # another run with this failure, for regression tests and simctl fixed"
 
-// Unedited reports whether a file is a plan that can be replaced without losing a person's work: it has the
-// fingerprint of its content, and comments only where plans are written with some. The fingerprint leaves out
-// the sections expect and unpinned, which are results.
+// Unedited reports whether a file is a plan that can be replaced without losing a person's work: it is as Encode wrote
+// it. A plan of release 0.11.0 or earlier has no seal to show that.
 func Unedited(data []byte) bool {
 	root, err := parse("", data)
 	if err != nil || root == nil {
 		return false
 	}
-	for line := range strings.Lines(string(data)) {
-		if strings.TrimSpace(line) == unpinnedLine {
-			continue
-		}
-		key, _, _ := strings.Cut(line, ":")
-		unquoted := !strings.ContainsAny(line, `"'`) || strings.Index(line, " #") > strings.LastIndexAny(line, `"'`)
-		if strings.HasPrefix(strings.TrimSpace(line), "#") || line[0] != ' ' && key != "workload" && unquoted && strings.Contains(line, " #") {
-			return false
-		}
-	}
-	return root.child("expect").child("plan").text == fingerprint(root)
+	expect := root.child("expect")
+	return expect.child("plan").text == fingerprint(root) && expect.child("seal").text == seal(string(data))
+}
+
+// unsealed matches what a seal leaves out: the build, the seal itself, and the line ends of Windows, which Git may add.
+var unsealed = lazyregexp.New(`, (build|seal): [^,}\n]*|\r`)
+
+// seal is the checksum of a file, with its results and comments.
+func seal(text string) string {
+	return fmt.Sprintf("%08x", crc32.ChecksumIEEE([]byte(unsealed.ReplaceAllString(text, ""))))
 }
 
 // child is the value of a key, or an empty node.

@@ -3,6 +3,8 @@ package planfile
 import (
 	"strings"
 	"testing"
+
+	"distsim/faults"
 )
 
 // A trace hash belongs to the plan that was recorded: an edit drops it, an explanation does not.
@@ -33,6 +35,36 @@ func TestEditedPlansExpectNoHash(t *testing.T) {
 		}
 		if e := p.Expect; e.Edited != c.edited || (e.Hash == "") != c.edited {
 			t.Errorf("%s: edited is %v with hash %q, want %v", name, e.Edited, e.Hash, c.edited)
+		}
+	}
+}
+
+func TestAnyEditProtectsAFile(t *testing.T) {
+	p, err := Decode("p.yaml", []byte(example))
+	if err != nil {
+		t.Fatal(err)
+	}
+	p.Expect.Unpinned = &faults.Plan{Version: faults.Version, Scenario: "raft", Seed: 77, Faults: []faults.Entry{}}
+	data, err := Encode(p)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range []struct {
+		old, new string
+		unedited bool
+	}{
+		{"\n", "\n", true},
+		{"\n", "\r\n", true},
+		{"go1.26", "go1.27", true},
+		{"verdict: violated", "verdict: holds", false},
+		{", properties: {linearizable: violated}", "", false},
+		{"seed: 57", "seed: 58", false},
+		{"seed: 77", "seed: 78", false},
+		{"at: 2s", "at: 2s # while n1 leads", false},
+		{"workload:", "workload: # mine", false},
+	} {
+		if got := Unedited([]byte(strings.ReplaceAll(string(data), c.old, c.new))); got != c.unedited {
+			t.Errorf("with %q for %q: unedited is %t, want %t", c.new, c.old, got, c.unedited)
 		}
 	}
 }

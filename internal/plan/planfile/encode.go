@@ -32,8 +32,12 @@ func Encode(p faults.Plan) ([]byte, error) {
 	if w.garbled {
 		return nil, fmt.Errorf("this plan cannot be written: a string in it is not UTF-8")
 	}
-	return []byte(w.String()), nil
+	text := w.String()
+	return []byte(strings.Replace(text, blankSeal, w.quote(seal(text)), 1)), nil
 }
+
+// blankSeal stands for the seal until the text is complete. No other part of a plan has this byte.
+const blankSeal = "\x00"
 
 // run writes the keys that decide the run of a scenario.
 func (w *writer) run(p faults.Plan) {
@@ -289,6 +293,7 @@ func (w *writer) expect(e *faults.Expect) string {
 	if e.Sealed && e.Hash != "" {
 		if root, err := parse("", []byte(w.String())); err == nil && root != nil { // garbled text is told later
 			say("plan", w.quote(fingerprint(root)))
+			say("seal", blankSeal)
 		}
 	}
 	if len(e.Files) > 0 {

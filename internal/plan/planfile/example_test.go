@@ -47,7 +47,7 @@ workload:
   - {op: c2#7, put: {key: k1}, at: 900ms}
   - {op: c2#8, cas: {key: k1, expect: c2#7, value: "a b"}, at: 1s}
 reseed: {after: {record: 5120}, salt: 1}
-expect: {verdict: violated, properties: {linearizable: violated}, hash: 3f1c9a0000000017, build: "go1.26 (abc)", plan: 4d3d840267c0ad7c}
+expect: {verdict: violated, properties: {linearizable: violated}, hash: 3f1c9a0000000017, build: "go1.26 (abc)", plan: 4d3d840267c0ad7c, seal: 0dadebae}
 `
 
 func examplePlan() faults.Plan {
