@@ -44,8 +44,13 @@ func judgeRows(h []plainOp) checker.Result {
 	if len(reads) == 0 {
 		return checker.Result{Detail: "no read succeeded, so the history is inconclusive"}
 	}
-	return passed(fmt.Sprintf("no read has the value of a failed write (%s, %s)", english.Plural(len(reads), "read"),
+	r := passed(fmt.Sprintf("no read has the value of a failed write (%s, %s)", english.Plural(len(reads), "read"),
 		english.Plural(len(failed), "failed write")) + counted(mixed, "read has rows that differ", "reads have rows that differ"))
+	last, servesWrites := slices.MaxFunc(reads, byReturn), len(succeeded(h, "write")) > 0
+	for v, write := range failed { // a later read could have returned its value
+		r.Witnessed = r.Witnessed || servesWrites && !possible[v] && write.Invoked < last.Returned
+	}
+	return r
 }
 
 // dirtyRead is a set with reads of one element and final reads of all, as in Jepsen's test of Elasticsearch.
@@ -90,8 +95,12 @@ func judgeStrongReads(h []plainOp) checker.Result {
 	late := slices.DeleteFunc(slices.Clone(h), func(o plainOp) bool {
 		return o.f != "write" && o.f != "read" || o.Outcome != history.OK || o.Returned < strong[len(strong)-1].Invoked
 	})
-	return passed(fmt.Sprintf("every element that was read or acknowledged is in the strong reads, which agree (%s)", english.Plural(len(strong), "strong read")) +
+	r := passed(fmt.Sprintf("every element that was read or acknowledged is in the strong reads, which agree (%s)", english.Plural(len(strong), "strong read")) +
 		counted(len(late), "later operation was not checked", "later operations were not checked"))
+	r.Witnessed = slices.ContainsFunc(witnesses, func(w witness) bool { // the last strong read could have lacked its element
+		return w.f != "strong-read" && w.Returned < strong[len(strong)-1].Invoked
+	})
+	return r
 }
 
 // witnessesOf returns, for each element, the first write, read and strong read to show it.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
+	"math"
 	"slices"
 	"sort"
 	"strconv"
@@ -84,8 +85,26 @@ func judgeMonotonic(h []plainOp) checker.Result {
 	if cycle := g.cycle(); cycle != nil {
 		return g.describe(cycle)
 	}
-	return passed(fmt.Sprintf("the values of %s and real time order the %s without a cycle",
+	r := passed(fmt.Sprintf("the values of %s and real time order the %s without a cycle",
 		english.Plural(len(keys), "key"), english.Plural(len(g.ops), "operation")))
+	for _, seen := range keys {
+		r.Witnessed = r.Witnessed || g.followsIncrement(seen)
+	}
+	return r
+}
+
+// followsIncrement reports whether one of the operations that saw a key began after an increment had returned it.
+// It could then have seen a smaller value.
+func (g *precedence) followsIncrement(seen []span) bool {
+	first, last := uint64(math.MaxUint64), uint64(0)
+	for _, s := range seen {
+		o := g.ops[s.op]
+		last = max(last, o.Invoked)
+		if o.f == "inc" {
+			first = min(first, o.Returned)
+		}
+	}
+	return first < last
 }
 
 // span is the place of an operation in an order. It follows those whose to is below its from.

@@ -2,6 +2,7 @@ package cli_test
 
 import (
 	"encoding/json"
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
@@ -141,6 +142,38 @@ func TestExportForKnossos(t *testing.T) {
 		r := simctl(t, strings.Fields("export stale-read-index --seed 1 "+c.args)...)
 		if r.code != c.code || !strings.Contains(r.stdout, c.stdout) || !strings.Contains(r.stderr, c.stderr) || c.stderr == "" && r.stderr != "" {
 			t.Errorf("%s: exit code %d: %.200s%s", c.args, r.code, r.stdout, r.stderr)
+		}
+	}
+}
+
+// The checkers of these files look for something that is missing or has failed, so no successful write affects an answer.
+func TestCheckDoubtsOnlyAFileThatCouldNotHaveFailed(t *testing.T) {
+	in := &invocation{t: t, dir: t.TempDir()}
+	const skew = "txn [[:r :x nil] [:w :y 1]] > ok [[:r :x nil] [:w :y 1]]; txn [[:r :%s nil] [:w :x 2]] > fail [[:r :%[1]s nil] [:w :x 2]]"
+	for _, c := range []struct {
+		flags, calls string
+		code         int
+	}{
+		{"--model dirty-read", "write 1 > ok 1; strong-read nil > ok #{1}", 0},
+		{"--model dirty-read", "strong-read nil > ok #{}; write 1 > ok 1", 3},
+		{"--model dirty-rows", "write 1 > fail 1; read nil > ok [0 0]; write 2 > ok 2", 0},
+		{"--model dirty-rows", "read nil > ok [0 0]; write 1 > fail 1; write 2 > ok 2", 3},
+		{"--model monotonic", "inc 0 > ok {0 1}; read nil > ok {0 1}", 0},
+		{"--model monotonic", "read nil > ok {0 1}; read nil > ok {0 1}", 3},
+		{"--model rw-register --level serializable", fmt.Sprintf(skew, "y"), 0},
+		{"--model rw-register --level serializable", fmt.Sprintf(skew, "z"), 3},
+	} {
+		var text strings.Builder
+		for call := range strings.SplitSeq(c.calls, "; ") {
+			request, response, _ := strings.Cut(call, " > ")
+			f, asked, _ := strings.Cut(request, " ")
+			outcome, got, _ := strings.Cut(response, " ")
+			const line = "{:process 0, :type :%s, :f :%s, :value %s}\n"
+			fmt.Fprintf(&text, line+line, "invoke", f, asked, outcome, f, got)
+		}
+		in.write("h.edn", text.String())
+		if r := in.run(strings.Fields("check h.edn " + c.flags)...); r.code != c.code {
+			t.Errorf("%s: exit %d, want %d\n%s%s", c.calls, r.code, c.code, r.stdout, r.stderr)
 		}
 	}
 }

@@ -81,7 +81,7 @@ func hasWitness(h *recorded.History, level string, passed *checked) bool {
 		c.shown.Property = property
 		return []checker.Result{c.shown}, err
 	}
-	if passed.shown.Verdict == checker.Violated { // a level above the strongest that holds
+	if passed.shown.Witnessed || passed.shown.Verdict == checker.Violated { // the latter is a level above the strongest that holds
 		return true
 	}
 	search := witness.Search{History: h.Ops, Judge: judge, OfFile: true}

@@ -13,6 +13,6 @@
 // operations, it reports them only if no answers overlap, or none follows a restart.
 //
 // Contents: search.go which falsifications are tried · falsify.go the falsified histories · alter.go wrong answers ·
-// keys.go which requests share data · violation.go real failures · record.go what the runs of a test have shown ·
-// tested.go what a fix must keep · text.go the lines of a summary.
+// aborted.go transactions that commit after all · keys.go which requests share data · violation.go real failures ·
+// record.go what the runs of a test have shown · tested.go what a fix must keep · text.go the lines of a summary.
 package witness

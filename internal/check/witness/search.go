@@ -207,6 +207,21 @@ func (s *Search) seekProperties() {
 	}
 	if try(s.exchanged()) && try(s.scaled(1, 1000)) && try(s.scaled(1000, 1)) {
 		s.alterAnswers()
+		s.commitAborted()
+	}
+}
+
+// raiseUnlessAlso takes a falsified history as a witness of the properties that it lacks, and that a control has.
+// The control may be nil.
+func (s *Search) raiseUnlessAlso(h, control []history.Op) {
+	rejected := s.rejections(h)
+	if len(rejected) > 0 {
+		for name := range s.rejections(control) {
+			delete(rejected, name)
+		}
+	}
+	for name := range rejected {
+		s.record.Raise(name, Found)
 	}
 }
 
@@ -222,16 +237,11 @@ func (s *Search) alterAnswers() {
 		for _, answer := range altered(s.ops[op].Output) {
 			h := slices.Clone(s.ops)
 			h[op].Output = answer
-			alone := []history.Op{h[op]}
-			rejected := s.rejections(h)
-			if len(rejected) > 0 && !varies {
-				for name := range s.rejections(alone) {
-					delete(rejected, name)
-				}
+			var alone []history.Op
+			if !varies {
+				alone = []history.Op{h[op]}
 			}
-			for name := range rejected {
-				s.record.Raise(name, Found)
-			}
+			s.raiseUnlessAlso(h, alone)
 			if s.hasAll() {
 				return
 			}

@@ -22,7 +22,6 @@ type anomaly struct {
 	params        []engine.Param
 	build         func(*engine.Build, mvcc.Level)
 	possible      func(engine.Values) bool // whether the parameters let transactions overlap
-	accept        []string                 // see engine.Declaration
 }
 
 // variant is the store at one level.
@@ -49,7 +48,6 @@ func (a anomaly) scenario(is, twin variant) *engine.Scenario {
 				Properties: []engine.Declared{{Property: a.needs.String(), Promise: needed}, {Property: a.has.String(), Promise: engine.Holds}},
 				Chaos:      time.Minute,
 				Quiet:      30 * time.Minute,
-				Accept:     a.accept,
 			}
 		},
 		Config:     world,
@@ -116,7 +114,6 @@ func writeSkew() anomaly {
 			{Name: "shards", Default: "2", Min: 1, Max: 2, Help: "servers that store the roster; with two, each has one doctor's entries"},
 		},
 		possible: func(engine.Values) bool { return true },
-		accept:   []string{"checker-cannot-fail"}, // the anomaly is a commit in place of an abort, which no falsified history has
 		build: func(b *engine.Build, level mvcc.Level) {
 			cfg := mvcc.Config{Level: level, Cuts: []string{"bob"}}
 			addStore(b, cfg, b.Values.Int("shards"))
