@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"distsim/internal/lazyregexp"
 	"distsim/sim/history"
 )
 
@@ -119,6 +120,8 @@ func atomOf(v reflect.Value) string {
 	return ""
 }
 
+var integers = lazyregexp.New(`-?\d+`)
+
 func appendAtoms(atoms []string, v reflect.Value, depth int) []string {
 	if depth == 0 {
 		return atoms
@@ -141,6 +144,11 @@ func appendAtoms(atoms []string, v reflect.Value, depth int) []string {
 			atoms = appendAtoms(atoms, value, depth-1)
 		}
 		slices.Sort(atoms[first:])
+	case reflect.String: // it may be a printed list of integers
+		atoms = append(atoms, v.String())
+		for _, number := range integers.FindAllString(v.String(), -1) {
+			atoms = append(atoms, "<"+number+">", "<"+strings.TrimPrefix(number, "-")+">")
+		}
 	default:
 		return append(atoms, atomOf(v))
 	}

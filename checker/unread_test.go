@@ -2,8 +2,10 @@ package checker_test
 
 import (
 	"fmt"
+	"hash/crc32"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -104,6 +106,73 @@ func TestUnreadWritesOfAStoreWithRevisionsAreNotDoubted(t *testing.T) {
 		r := mustCheck(t, inTurn(append(pairs, "get", last)...), model, 32_000, history.Unknown)
 		if r.Verdict == checker.Violated || doubtOf(r) != "" {
 			t.Errorf("with the last read %v: got %s, and the doubt %q", last, r.Detail, doubtOf(r))
+		}
+	}
+}
+
+// Each list gets many pushes of unknown outcome, of which only a few take effect.
+func TestPrintedListsAreDecided(t *testing.T) {
+	for name, push := range map[string]func([]int, int) []int{
+		"append":  func(list []int, x int) []int { return append(list, x) },
+		"prepend": func(list []int, x int) []int { return append([]int{x}, list...) },
+		"sorted":  func(list []int, x int) []int { return slices.Sorted(slices.Values(append(list, x))) },
+	} {
+		model := porcupine.Model{
+			Init: func() any { return "[]" },
+			Step: func(state, in, out any) (bool, any) {
+				if in == "list" {
+					return out == state, state
+				}
+				var list []int
+				for _, word := range strings.Fields(strings.Trim(state.(string), "[]")) {
+					x, _ := strconv.Atoi(word)
+					list = append(list, x)
+				}
+				return true, fmt.Sprint(push(list, in.(give).Value))
+			},
+		}
+		var pairs []any
+		for i := range 24 {
+			pairs = append(pairs, give{100 + i}, history.Unknown)
+		}
+		list := push(push(push(push(nil, 123), 120), 111), 122)
+		pairs = append(pairs, "list", fmt.Sprint(list))
+		if r := mustCheck(t, inTurn(pairs...), model, 4000, history.Unknown); r.Verdict != checker.Holds || doubtOf(r) != "" {
+			t.Errorf("%s: got %s, and the doubt %q", name, r.Detail, doubtOf(r))
+		}
+		if r := mustCheck(t, inTurn(append(pairs, "list", "[111]")...), model, 4000, history.Unknown); r.Verdict != checker.Violated && !r.Evidence.Suspect {
+			t.Errorf("%s, which loses entries: got %s", name, r.Detail)
+		}
+	}
+}
+
+// The search gives up on these correct histories, whose outputs do not begin with the earlier states.
+func TestAListOfAnotherFormIsNotDoubted(t *testing.T) {
+	for name, c := range map[string]struct {
+		push func(list, x string) string
+		show func(list string) any
+	}{
+		"prepend": {func(list, x string) string { return x + list }, func(list string) any { return list }},
+		"digest":  {func(list, x string) string { return list + x }, func(list string) any { return crc32.ChecksumIEEE([]byte(list)) }},
+	} {
+		model := porcupine.Model{
+			Init: func() any { return "" },
+			Step: func(state, in, out any) (bool, any) {
+				if in == "list" {
+					return out == c.show(state.(string)), state
+				}
+				return true, c.push(state.(string), in.(string))
+			},
+		}
+		var pairs []any
+		list := ""
+		for i := range 12 {
+			pairs = append(pairs, string(rune('a'+i)), history.Unknown)
+			list = c.push(list, string(rune('l'-i)))
+		}
+		r := mustCheck(t, inTurn(append(pairs, "list", c.show(list))...), model, 4000, history.Unknown)
+		if r.Verdict != checker.Unknown || doubtOf(r) != "" {
+			t.Errorf("%s: got %s, and the doubt %q; want an undecided history without one", name, r.Detail, doubtOf(r))
 		}
 	}
 }
