@@ -39,7 +39,7 @@ func TestWeakeningsAreNamed(t *testing.T) {
 func weakened(t *testing.T, name string, from, to uint64, only ...string) *weaken.Report {
 	t.Helper()
 	s, _ := Find(All(), name)
-	w := engine.Weaken{Scenario: s, Only: only, From: from, To: to, Workers: 2}
+	w := engine.Weaken{Scenario: s, Drawn: true, Only: only, From: from, To: to, Workers: 2}
 	r, err := w.Run(context.Background())
 	if err != nil {
 		t.Fatal(err)
@@ -120,19 +120,20 @@ func TestSweepStoredSeedsDetectWeakenings(t *testing.T) {
 			if sample.Control.Noticed > 0 || len(sample.Needed()) > 0 {
 				t.Errorf("%s", sample.Text())
 			}
-			bySeed := map[uint64][]string{}
 			for _, x := range sample.Weakenings {
 				seed, known := stored[x.Name]
 				excused := x.Tolerated || x.Runs == 0 || slices.Contains(unnoticed[s.Name], x.Name)
-				switch {
-				case seed > 0:
-					bySeed[seed] = append(bySeed[seed], x.Name)
-				case !known || !excused:
+				if seed == 0 && (!known || !excused) {
 					t.Errorf("%s has no stored seed; %s", x.Name, remedy)
 				}
 			}
-			if len(stored) != len(sample.Weakenings) {
-				t.Errorf("%d weakenings are stored, and the scenario has %d; %s", len(stored), len(sample.Weakenings), remedy)
+			bySeed := map[uint64][]string{}
+			for name, seed := range stored { // the sample lacks those that only other shapes have
+				if seed > 0 {
+					bySeed[seed] = append(bySeed[seed], name)
+				} else if !slices.ContainsFunc(sample.Weakenings, func(x weaken.Row) bool { return x.Name == name }) {
+					t.Errorf("%s is stored, but the scenario does not have it; %s", name, remedy)
+				}
 			}
 			for _, seed := range slices.Sorted(maps.Keys(bySeed)) {
 				for _, x := range weakened(t, s.Name, seed, seed, bySeed[seed]...).Weakenings {

@@ -36,6 +36,8 @@ func experimentFlags(s *scenarios.Scenario, f *runFlags) error {
 	switch {
 	case f.out != "":
 		return fmt.Errorf("--out: %s is many runs, but a plan describes one; %s", s.Name, one)
+	case f.drawnAsked:
+		return fmt.Errorf("--shape drawn: %s varies only %s, so its seeds have the default shape; %s", s.Name, s.Vary.Param, one)
 	case f.twice:
 		return fmt.Errorf("--check-determinism: %s is many runs; %s", s.Name, one)
 	case uint64(f.seed) > math.MaxUint64-(s.Vary.Seeds-1):

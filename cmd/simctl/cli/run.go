@@ -30,6 +30,8 @@ type runFlags struct {
 	json  bool
 
 	pageAsked, opsAsked bool // --html and --history are there, if only with an empty name
+
+	drawnAsked bool // the user has written --shape drawn
 }
 
 func (a *app) run() *cobra.Command {
@@ -118,7 +120,7 @@ func (f *runFlags) check(cmd *cobra.Command, what subject.Ref) error {
 		return fmt.Errorf("%s and --plan %s are two plans; leave one out", what.File, f.plan)
 	}
 	f.plan = cmp.Or(f.plan, what.File)
-	f.pageAsked, f.opsAsked = changed("html"), changed("history")
+	f.pageAsked, f.opsAsked, f.drawnAsked = changed("html"), changed("history"), changed("shape") && f.shape == drawnShape
 	switch {
 	case changed("out") && f.out == "":
 		return errors.New("--out: want a file, such as raft-57.yaml")

@@ -20,6 +20,7 @@ import (
 type weakenFlags struct {
 	seeds   seedRange
 	set     settings
+	shape   shape
 	only    []string
 	workers int
 	out     string
@@ -58,6 +59,7 @@ control fails, 2 usage error, 130 interrupted.`,
 		},
 	}
 	f.seeds.addSeeds(cmd.Flags())
+	f.shape.add(cmd)
 	cmd.Flags().Var(&f.set, "set", "set a parameter; repeat for more ('simctl list SCENARIO' shows them)")
 	cmd.Flags().StringSliceVar(&f.only, "only", nil, "apply only the weakening with this `NAME`; separate several with commas")
 	cmd.Flags().IntVarP(&f.workers, "jobs", "j", f.workers, "the number of parallel runs")
@@ -89,7 +91,7 @@ func (a *app) weakenBy(ctx context.Context, name string, f *weakenFlags) error {
 	}
 	bar := a.progress("weaken "+s.Label, "seed", f.seeds.count())
 	a.signals.graceful.Store(true)
-	w := engine.Weaken{Scenario: s.Scenario, Params: f.set, Only: f.only, From: f.seeds.from, To: f.seeds.to, Gaps: f.seeds.gaps, Workers: f.workers, Progress: bar.update}
+	w := engine.Weaken{Scenario: s.Scenario, Params: f.set, Drawn: f.shape == drawnShape, Only: f.only, From: f.seeds.from, To: f.seeds.to, Gaps: f.seeds.gaps, Workers: f.workers, Progress: bar.update}
 	r, err := w.Run(ctx)
 	bar.stop()
 	if err != nil {

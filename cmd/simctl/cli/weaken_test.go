@@ -2,6 +2,7 @@ package cli_test
 
 import (
 	"os"
+	"regexp"
 	"strings"
 	"testing"
 )
@@ -87,5 +88,17 @@ func TestInterruptedWeaken(t *testing.T) {
 	r := u.wait()
 	if doc := decode[weakenDocument](t, r.stdout); r.code != 130 || !doc.Interrupted || doc.Ran == 0 {
 		t.Errorf("exit %d\n%s", r.code, r.stdout)
+	}
+}
+
+func TestASeedHasTheSameShapeInWeakenAndRun(t *testing.T) {
+	in := &invocation{t: t, dir: t.TempDir(), real: true}
+	params := regexp.MustCompile(`params: .*`)
+	for _, shape := range []string{"drawn", "default"} {
+		in.run("run", "raft", "--seed", "3", "--shape", shape, "--out", "run.yaml")
+		in.run("weaken", "raft", "--seed", "3", "--shape", shape, "--only", "erased-disk", "--out", shape)
+		if got, want := params.FindString(in.read(shape+"/raft-erased-disk.yaml")), params.FindString(in.read("run.yaml")); got != want {
+			t.Errorf("--shape %s: weaken has %s, and run has %s", shape, got, want)
+		}
 	}
 }

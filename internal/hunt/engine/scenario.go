@@ -76,11 +76,9 @@ type Scenario struct {
 	Cases *Cases
 
 	// Weaker lists the guarantees of the protocol that `simctl weaken` takes away, beside those of
-	// the world; nil: none. Tolerates names those of the world that the system does without. Strain
-	// is parameters under which runs need most of them; those that are given count first.
+	// the world; nil: none. Tolerates names those of the world that the system does without.
 	Weaker    func(Values) []Weakening
 	Tolerates []string
-	Strain    []Value
 
 	// Judge checks the history of a finished run; nil: Build has said by whom (JudgeBy), or
 	// invariants are enough.

@@ -74,6 +74,7 @@ func (s *Scenario) without(x Weakening, params []faults.Param) (weaken.Weakening
 type Weaken struct {
 	Scenario *Scenario
 	Params   []Value
+	Drawn    bool      // as in Hunt
 	Only     []string  // the names of weakenings; nil: all
 	From, To uint64    // inclusive
 	Gaps     hunt.Gaps // between them; it is not part of the API
@@ -83,28 +84,68 @@ type Weaken struct {
 
 // Run runs them all. An error means that the arguments are wrong.
 func (w *Weaken) Run(ctx context.Context) (*weaken.Report, error) {
-	params := slices.Clone(w.Params)
-	for _, v := range w.Scenario.Strain {
-		if !Values(params).has(v.Name) {
-			params = append(params, v)
-		}
+	t, err := w.test(w.Params)
+	if err != nil {
+		return nil, err
 	}
-	return w.run(ctx, planParams(params))
+	if t.Weakenings, err = w.chosen(t.Weakenings); err != nil {
+		return nil, err
+	}
+	t.From, t.To, t.Gaps, t.Workers, t.Progress = w.From, w.To, w.Gaps, cmp.Or(w.Workers, 1), w.Progress
+	t.Of = func(seed uint64) (*weaken.Test, error) {
+		own, err := w.testOf(seed)
+		if err == nil && len(w.Only) > 0 {
+			own.Weakenings = slices.DeleteFunc(own.Weakenings, func(x weaken.Weakening) bool { return !slices.Contains(w.Only, x.Name) })
+		}
+		return own, err
+	}
+	return t.Run(ctx)
 }
 
-func (w *Weaken) run(ctx context.Context, given []faults.Param) (*weaken.Report, error) {
-	system, params, err := w.Scenario.System(given)
+// namingSeeds is how many seeds are searched for a weakening that only some parameters have.
+const namingSeeds = 100
+
+// chosen applies Only to the weakenings of the given parameters. It adds those that it names and that only drawn ones have.
+func (w *Weaken) chosen(all []weaken.Weakening) ([]weaken.Weakening, error) {
+	picked, unknown := weaken.Only(all, w.Only)
+	for i := uint64(0); unknown != nil && w.Drawn && i < namingSeeds; i++ {
+		t, err := w.testOf(w.From + i)
+		if err != nil {
+			return nil, err
+		}
+		for _, x := range t.Weakenings {
+			if !slices.ContainsFunc(all, func(known weaken.Weakening) bool { return known.Name == x.Name }) {
+				all = append(all, x)
+			}
+		}
+		picked, unknown = weaken.Only(all, w.Only)
+	}
+	return picked, unknown
+}
+
+// testOf has the run that a seed has in a hunt as its control.
+func (w *Weaken) testOf(seed uint64) (*weaken.Test, error) {
+	if !w.Drawn || !w.Scenario.Randomizes(seed) {
+		return w.test(w.Params)
+	}
+	values, err := w.Scenario.Shape(seed, w.Params)
 	if err != nil {
 		return nil, err
 	}
-	all, err := w.Scenario.Weakenings(params)
+	t, err := w.test(values)
+	if err == nil {
+		t.Options.Thorough = true
+	}
+	return t, err
+}
+
+// test has all weakenings of some parameters, and no seeds.
+func (w *Weaken) test(given []Value) (*weaken.Test, error) {
+	s := w.Scenario
+	system, params, err := s.System(planParams(given))
 	if err != nil {
 		return nil, err
 	}
-	if all, err = weaken.Only(all, w.Only); err != nil {
-		return nil, err
-	}
-	t := weaken.Test{Scenario: w.Scenario.Name, System: system, Params: params, Options: run.Options{Budget: w.Scenario.Budget, Hang: w.Scenario.Hang}, Weakenings: all,
-		From: w.From, To: w.To, Gaps: w.Gaps, Workers: cmp.Or(w.Workers, 1), Progress: w.Progress}
-	return t.Run(ctx)
+	all, err := s.Weakenings(params)
+	return &weaken.Test{Scenario: s.Name, System: system, Params: params, Options: run.Options{Budget: s.Budget, Hang: s.Hang}, Weakenings: all}, err
 }

@@ -92,6 +92,7 @@ type outcome struct {
 	by        string // the first property that failed and must hold; "": none
 	undecided bool
 	plan      *faults.Plan
+	without   *Weakening // nil: it is the control
 }
 
 // outcomeOf judges a run by what is declared about the system as it is.

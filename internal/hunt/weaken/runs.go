@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"runtime/debug"
+	"slices"
 	"time"
 
 	"distsim/faults"
@@ -24,6 +25,9 @@ type Test struct {
 	Gaps       hunt.Gaps // between them; it is not part of the API
 	Workers    int       // worlds that run at once
 	Progress   func(seeds uint64)
+
+	// Of, if set, returns the test of a seed that has parameters of its own. Only the fields up to Weakenings count in it.
+	Of func(seed uint64) (*Test, error)
 }
 
 // Run runs all seeds with all weakenings. An error means that a weakening does not fit the system.
@@ -37,8 +41,7 @@ func (t *Test) Run(ctx context.Context) (*Report, error) {
 		r.Seeds = t.Gaps.Text(t.From, t.To)
 	}
 	for i := range t.Weakenings {
-		x := &t.Weakenings[i]
-		r.Weakenings = append(r.Weakenings, Row{Name: x.Name, Shows: x.Shows, Tolerated: x.Tolerated, By: []Property{}, allow: x.Allow, idle: x.Idle})
+		r.row(&t.Weakenings[i])
 	}
 	err := t.loop(r).Run(ctx)
 	r.Interrupted = ctx.Err() != nil && r.Ran-1 != t.Gaps.Index(t.From, t.To)
@@ -70,16 +73,31 @@ func (t *Test) loop(r *Report) *hunt.Loop[[]*outcome] {
 func (r *Report) enter(seed uint64, all []*outcome) {
 	r.Ran++
 	r.Control.enter(seed, all[0])
-	for i, o := range all[1:] {
+	for _, o := range all[1:] {
 		if o != nil {
-			r.Weakenings[i].enter(seed, o)
+			r.row(o.without).enter(seed, o)
 		}
 	}
 }
 
+// row finds that of a weakening, or adds it.
+func (r *Report) row(x *Weakening) *Row {
+	i := slices.IndexFunc(r.Weakenings, func(row Row) bool { return row.Name == x.Name })
+	if i < 0 {
+		i = len(r.Weakenings)
+		r.Weakenings = append(r.Weakenings, Row{Name: x.Name, Shows: x.Shows, Tolerated: x.Tolerated, By: []Property{}, allow: x.Allow, idle: x.Idle})
+	}
+	return &r.Weakenings[i]
+}
+
 // seed is the outcomes of the control and of each weakening, nil where there was nothing to take
 // away.
-func (t *Test) seed(w *sim.World, seed uint64) ([]*outcome, error) {
+func (t *Test) seed(w *sim.World, seed uint64) (_ []*outcome, err error) {
+	if t.Of != nil {
+		if t, err = t.Of(seed); err != nil {
+			return nil, err
+		}
+	}
 	all := make([]*outcome, 1+len(t.Weakenings))
 	first, control, err := t.control(w, seed)
 	if err != nil {
@@ -120,6 +138,13 @@ func (t *Test) control(w *sim.World, seed uint64) (*outcome, *Control, error) {
 	return outcomeOf(r, t.System.Declared), c, nil
 }
 
+// mostEvents ends a run that has detected its weakening. A broken protocol may exchange messages for minutes of CPU time.
+const mostEvents = 1_000_000
+
+func (t *Test) detects(v sim.Violation) bool {
+	return run.Promised(t.System.Declared, v.Property) == run.Holds
+}
+
 // weakened runs a seed without one guarantee; nil if there is nothing to take away.
 func (t *Test) weakened(w *sim.World, seed uint64, x *Weakening, c *Control) (*outcome, error) {
 	plan, system := t.plan(seed), cmp.Or(x.System, t.System)
@@ -132,13 +157,27 @@ func (t *Test) weakened(w *sim.World, seed uint64, x *Weakening, c *Control) (*o
 		}
 		plan.Start, plan.Semantics = c.start, c.semantics
 	}
-	r, err := system.Run(plan, t.options(w))
+	bounded, stopped := *system, false
+	bounded.Build = func(s *run.Setup) {
+		system.Build(s)
+		s.World.AddInvariant(sim.Observe(func(w *sim.World, _ sim.NodeID) {
+			if w.Events() > mostEvents && slices.ContainsFunc(w.Violations(), t.detects) {
+				stopped = true
+				w.Stop()
+			}
+		}))
+	}
+	r, err := bounded.Run(plan, t.options(w))
 	if err != nil {
 		return nil, err
 	}
 	o := outcomeOf(r, t.System.Declared)
+	o.without = x
 	if o.by != "" && (x.System == nil || x.Params != nil) {
 		recorded := r.Recorded()
+		if stopped { // a replay goes on
+			recorded.Expect = nil
+		}
 		o.plan = &recorded
 	}
 	return o, nil
@@ -147,7 +186,7 @@ func (t *Test) weakened(w *sim.World, seed uint64, x *Weakening, c *Control) (*o
 // options are those of a run in a world that the next one resets.
 func (t *Test) options(w *sim.World) run.Options {
 	opt := t.Options
-	opt.World = w
+	opt.World, opt.Shortcuts.NoNote = w, true // a report has only the names of properties
 	return opt
 }
 

@@ -166,7 +166,6 @@ func kvEventual() *engine.Scenario {
 func crashing(s *engine.Scenario) *engine.Scenario {
 	s.Params = append(s.Params, engine.Param{Name: "crashes", Kind: engine.Bool, Default: "false", Draw: []string{"false", "false", "true"},
 		Help: "servers crash one after another, each soon after another server has missed writes"})
-	s.Strain = []engine.Value{{Name: "crashes", Text: "true"}}
 	script := s.Script
 	s.Script = func(v engine.Values, seed uint64) []faults.Entry {
 		switch {

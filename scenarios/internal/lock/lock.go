@@ -22,7 +22,6 @@ func lockScenario() *engine.Scenario {
 		Twin:     "lock-naive-put",
 		Params: append(kit.Drawing(lockParams("80"), lockDraws()),
 			engine.Param{Name: "late", Kind: engine.Bool, Default: "false", Draw: []string{"false", "true"}, Help: "in a third of the runs, a holder is partitioned while its write is in flight, and the write arrives after the lease has expired"}),
-		Strain:   []engine.Value{{Name: "late", Text: "true"}},
 		Validate: leaseFits,
 		Script:   leaseTrials,
 		Declare: func(v engine.Values) engine.Declaration {
