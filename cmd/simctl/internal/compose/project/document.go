@@ -99,12 +99,12 @@ func (p parser) syntaxError(err error, text []byte) error {
 	if !errors.As(err, &syntax) {
 		return fmt.Errorf("%s: invalid YAML: %w", p.file, err)
 	}
-	// The line to look at is where a quote or bracket began, but where a block went wrong.
+	// The line to look at is where a quote or bracket began, but where a block went wrong or a tab is.
 	message, mark := syntax.Message, syntax.Mark
 	if syntax.ContextMsg != "" {
 		message = syntax.ContextMsg + ": " + message
 	}
-	if syntax.ContextMark.Line > 0 && !strings.Contains(syntax.ContextMsg, "block") {
+	if syntax.ContextMark.Line > 0 && !strings.Contains(syntax.ContextMsg, "block") && !strings.Contains(syntax.Message, "found a tab") {
 		mark = syntax.ContextMark
 	}
 	lines := strings.Split(strings.TrimSuffix(string(text), "\n"), "\n")
@@ -116,7 +116,7 @@ func (p parser) syntaxError(err error, text []byte) error {
 		}
 	}
 	switch {
-	case strings.Contains(string(text), "\n\t"):
+	case strings.Contains(string(text), "\n\t"), strings.Contains(syntax.Message, "found a tab"):
 		message += "; indent with spaces, not tabs"
 	case strings.Contains(string(text), noBreakSpace):
 		message += "; replace the file's no-break spaces (U+00A0) with plain ones"

@@ -171,6 +171,8 @@ func TestInvalidFilesNameTheLine(t *testing.T) {
 	for text, want := range map[string]string{
 		"  s:\n    command: a: b":                       `compose.yaml:4: invalid YAML at "command: a: b": mapping values`,
 		"  s:\n\tcommand: a":                            "indent with spaces",
+		"  s:\n    user: a\n\tcommand: b":               "compose.yaml:5: invalid YAML",
+		"  s:\n    user: a\n\n  \tcommand: b":           "compose.yaml:6: invalid YAML",
 		"  s: {command: *nowhere}":                      "compose.yaml:3: invalid YAML",
 		"  s:\u00a0a\n  t: {}":                          "no-break spaces",
 		"  s:\n    command: [a\n    user: b":            `compose.yaml:4: invalid YAML at "command: [a": while parsing a flow sequence: did not find`,
