@@ -13,6 +13,7 @@ func checkClock(p *pass) {
 	)
 	p.banUses("depends on the machine's clock", map[string]string{
 		"time.Now": read, "time.Since": read, "time.Until": read,
+		"uuid.NewV7": "use uuid.New, which follows the seed",
 		"time.Sleep": wait, "time.After": wait, "time.AfterFunc": wait,
 		"time.Tick": wait, "time.NewTimer": wait, "time.NewTicker": wait,
 		"context.WithTimeout": limit, "context.WithTimeoutCause": limit,

@@ -29,6 +29,8 @@ func checkMapRange(p *pass) {
 			}
 		case *ast.Ident:
 			p.checkIterator(n, stack)
+		case *ast.CallExpr:
+			p.checkMarshal(n)
 		}
 		return true
 	})

@@ -65,6 +65,7 @@ var realFunctions = []struct {
 	kind              kind
 }{
 	{"time", "Now Since Until", realClock},
+	{"uuid", "NewV7", realClock},
 	{"time", "Sleep After AfterFunc Tick NewTimer NewTicker", realWait},
 	{"context", "WithTimeout WithDeadline", realWait},
 	{"os", "File Create CreateTemp Open OpenFile OpenRoot ReadFile WriteFile Rename Remove", realFile},

@@ -3,10 +3,12 @@ package clock
 import (
 	"context"
 	clk "time"
+	"uuid"
 )
 
 func bad(ctx context.Context, t clk.Time) {
 	_ = clk.Now()                        // want `clock: time.Now depends on the machine's clock; use env.Now or env.Elapsed`
+	_ = uuid.NewV7()                     // want `clock: uuid.NewV7 depends on the machine's clock; use uuid.New`
 	_ = clk.Since(t)                     // want `clock: time.Since`
 	_ = clk.Until(t)                     // want `clock: time.Until`
 	clk.Sleep(clk.Second)                // want `clock: time.Sleep`
