@@ -51,6 +51,10 @@ func TestNames(t *testing.T) {
 			violation("panic", nilPointer, goStack("runtime/debug.Stack", "example.com/app/store.recoverer", "panic", "runtime.sigpanic", "container/list.(*List).Back",
 				"example.com/app/store/v2.(*Log).append", "example.com/app/store/v2.Start.(*Node).serve.func3.1", "distsim/sim.(*World).step")),
 		},
+		"panic: invalid uuid, in index.open, called by tree.Walk": {
+			violation("panic", "invalid uuid", goStack("uuid.MustParse", "index.open", "index/internal/tree.Walk")),
+			violation("panic", "invalid uuid", goStack("crypto/internal/rand.reader.Read", "debug/elf.Open", "embed.FS.Open", "index.open", "index/internal/tree.Walk")),
+		},
 		"panic: " + nilPointer + ", in main.flush": {violation("panic", nilPointer, goStack("main.flush[...]", "net/http.HandlerFunc.ServeHTTP"))},
 		"panic: tocommit(…) is out of range …, in raft.(*raftLog).commitTo": {
 			violation("panic", "tocommit(7) is out of range [lastIndex(3)]", goStack("log.(*Logger).Panicf", "go.etcd.io/raft/v3.(*DefaultLogger).Panicf", "go.etcd.io/raft/v3.(*raftLog).commitTo")),

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"distsim/internal/guests/system/wire"
 	"distsim/internal/lazyregexp"
 	"distsim/internal/self"
 )
@@ -74,9 +75,6 @@ var (
 	inliners  = lazyregexp.New(`^([^.]+)\.(?:.*?\.)??((?:\(\*[^.]+\)\.)?[^.]+)$`) // precede a closure's function, depending on the build
 	version   = lazyregexp.New(`/v\d+\.|%2ev\d+\.`)
 	simulator = lazyregexp.New("^" + regexp.QuoteMeta(self.Prefix) + `(sim|faults|checker|internal|internal/hunt/engine)[./]`)
-	standard  = lazyregexp.New(`^(archive|bufio|bytes|cmp|compress|container|context|crypto|database|encoding|errors|expvar|flag|fmt|go|hash|html|` +
-		`image|internal|io|iter|log|maps|math|mime|net|os|path|reflect|regexp|runtime|slices|sort|strconv|strings|sync|syscall|testing|text|time|` +
-		`unicode|unique|vendor|weak)(/|\.[^/]*$)`)
 )
 
 // goFunction is the function of a frame with the name of its package; "" if it belongs to Go or the simulator.
@@ -87,7 +85,7 @@ func goFunction(line, place string) string {
 	}
 	name := generated.ReplaceAllString(line[:open], "")
 	ofTest := strings.Contains(place, "_test.go:") || strings.Contains(place, "/testdata/") || strings.Contains(name, "/fixtures/")
-	if standard.MatchString(name) || simulator.MatchString(name) && !ofTest {
+	if wire.IsStandard(packageOf(name)) || simulator.MatchString(name) && !ofTest {
 		return ""
 	}
 	name = path.Base(version.ReplaceAllString(name, "."))
@@ -95,6 +93,13 @@ func goFunction(line, place string) string {
 		name = inliners.ReplaceAllString(name, "$1.$2")
 	}
 	return name
+}
+
+// packageOf is the import path in the full name of a function.
+func packageOf(function string) string {
+	folder, last := path.Split(function)
+	name, _, _ := strings.Cut(last, ".")
+	return folder + name
 }
 
 // nativeFunction is the symbol of a frame; "" if it has none, or belongs to the C library or a language's runtime.
