@@ -1,7 +1,6 @@
 package adaptertest
 
 import (
-	"errors"
 	"slices"
 	"strings"
 	"testing"
@@ -10,6 +9,7 @@ import (
 	"distsim/faults"
 	"distsim/internal/dev/sweep"
 	"distsim/internal/dev/testlevel"
+	"distsim/internal/guests"
 	"distsim/internal/hunt/engine"
 	"distsim/internal/plan/planfile"
 	"distsim/scenarios"
@@ -47,7 +47,7 @@ func Demos(t *testing.T, s *scenarios.Scenario, demos []Demo) {
 func Run(t *testing.T, s *scenarios.Scenario, plan faults.Plan) *scenarios.Run {
 	t.Helper()
 	r, err := s.Run(plan, scenarios.Options{})
-	if errors.Is(err, errors.ErrUnsupported) {
+	if guests.SkipsTest(err) {
 		t.Skip(err)
 	} else if err != nil {
 		t.Fatal(err)

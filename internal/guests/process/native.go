@@ -33,7 +33,7 @@ type Native struct {
 	Prelude    *tracer.Prelude
 }
 
-// Unsupported says why a machine cannot run native programs, and what to do. It matches [errors.ErrUnsupported].
+// Unsupported says why a platform cannot run native programs, and what to do. It matches [errors.ErrUnsupported].
 type Unsupported string
 
 func (u Unsupported) Error() string { return string(u) }

@@ -17,6 +17,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"distsim/internal/guests"
 	"distsim/internal/guests/system/wire"
 	"distsim/internal/guests/tracer"
 )
@@ -74,8 +75,8 @@ func (p *Process) dismiss() {
 	}
 }
 
-// CanTrace says why native programs cannot run here, or returns nil. The error is an [Unsupported] if the reason
-// is the platform or its permissions.
+// CanTrace says why native programs cannot run here, or returns nil. The error matches errors.ErrUnsupported if
+// the reason is the platform or its permissions.
 var CanTrace = sync.OnceValue(func() error {
 	if runtime.GOARCH != "amd64" {
 		return otherPlatform
@@ -110,8 +111,9 @@ func probe(cpu tracer.Processor) error {
 	}
 	switch {
 	case len(refused) > 0:
-		return Unsupported(fmt.Sprintf("native programs need ptrace, seccomp and an executable memfd, which this machine refuses (%s); "+
-			"run the test outside strace, with kernel.yama.ptrace_scope at most 1, and in a container with --cap-add=SYS_PTRACE", refused))
+		return guests.TracingRefused(fmt.Sprintf("native programs need ptrace, seccomp and an executable memfd, which this machine refuses (%s); "+
+			"run the test outside strace, with kernel.yama.ptrace_scope at most 1, and in a container with --cap-add=SYS_PTRACE; "+
+			"to let go test skip such tests, set %s=1", refused, guests.SkipEnv))
 	case status != "exit status 0":
 		return fmt.Errorf("the tracer, which is this executable started again, has ended with %s; see what it has printed", status)
 	}

@@ -41,13 +41,13 @@ type Image struct {
 var startDir, _ = os.Getwd()
 
 // Program finds the image, and unpacks it into the user's cache. It fails the test if it cannot, and skips it where
-// native programs cannot run.
+// [guest.Native] does.
 //
 // Arguments of [guest.Program.Node] replace the image's command, and Env adds to its variables. The image's working
 // directory, health check and stop signal apply.
 func (i Image) Program(t testing.TB) guest.Program {
 	t.Helper()
-	if err := process.CanTrace(); errors.Is(err, errors.ErrUnsupported) {
+	if err := process.CanTrace(); guests.SkipsTest(err) {
 		t.Skip(err)
 	}
 	p, err := i.Open(t.Context())
