@@ -70,6 +70,7 @@ const (
 	BadRecording  Name = "bad-recording"
 	EarlyExit     Name = "early-exit"
 	LoopbackOnly  Name = "loopback-only"
+	SlowShutdown  Name = "slow-shutdown"
 
 	Waste      Name = "needless-work"
 	Exception  Name = "exception"
@@ -126,11 +127,12 @@ var Kinds = []Kind{
 	{BadRecording, Mistake, Certain, "the liveness probe records a success without any reply, or a guest records operations or assertions in a way that hides them or leaks a secret"},
 	{EarlyExit, Mistake, Seen, "without any fault, a server exits with 0, or a client returns before its work is done"},
 	{LoopbackOnly, Mistake, Seen, "without any fault, a node calls a server that listens only on localhost"},
+	{SlowShutdown, Mistake, Certain, "after a signal to stop, a native program reaches its limit of CPU time for one step"},
 
 	{Waste, Bug, Certain, "a test kit sees work that a correct protocol rarely does, such as a log that grows while it is idle"},
 	{Exception, Bug, Certain, "a guest has an uncaught exception, or a panic that net/http recovers"},
 	{ChildCrash, Bug, Certain, "a child process of a guest crashes"},
-	{BusyLoop, Bug, Certain, "a guest polls for a second without waiting, or spins after a signal to stop"},
+	{BusyLoop, Bug, Certain, "a guest polls for a second without waiting"},
 	{Unwritten, Bug, Certain, "in a file for `simctl check`, a transaction reads a value of a register that none has written"},
 
 	{LostChange, Scope, Certain, "a method of a node changes a copy of its receiver"},

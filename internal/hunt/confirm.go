@@ -27,7 +27,7 @@ func Confirm(failed *run.Result, again func(run.Options) (*run.Result, error)) (
 	}
 	var work uint64
 	for i := 0; i < confirmRuns && work < confirmWork; i++ {
-		next, err := again(run.Options{Repeats: failed.Lookahead()})
+		next, err := run.InTime(again)(run.Options{Repeats: failed.Lookahead()})
 		if err != nil {
 			return "", err
 		}

@@ -2,9 +2,11 @@ package hunt
 
 import (
 	"cmp"
+	"errors"
 	"slices"
 
 	"distsim/faults"
+	"distsim/internal/guests"
 	"distsim/internal/plan/settings"
 	"distsim/internal/report/cause"
 	"distsim/internal/run"
@@ -109,6 +111,7 @@ func (s *Session) Retrace(again func(faults.Plan, run.Options) (*run.Result, err
 		shown, unsteady, err := s.retrace(first.Run, i == 0, func(opt run.Options) (*run.Result, error) { return again(plan, opt) })
 		if unsteady != nil || err != nil {
 			s.failed, s.halted = true, true
+			s.overTime, s.violated = s.overTime || errors.As(err, new(guests.Trouble)), s.violated || unsteady != nil
 			return shown, unsteady, err
 		}
 	}

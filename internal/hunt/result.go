@@ -6,6 +6,7 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/report/cause"
+	"distsim/internal/resources/hanglimit"
 	"distsim/internal/run"
 )
 
@@ -142,6 +143,11 @@ func (s *Session) enterFailure(job Job, r Result, fresh []Symptom) Standing {
 		g.plan = r.Plan
 	}
 	s.failed = true
+	if hanglimit.Reached(fresh[0].Property, fresh[0].Detail) {
+		s.overTime = true
+	} else {
+		s.violated = true
+	}
 	switch {
 	case r.Final || r.Troubled:
 		s.halted = true

@@ -1,5 +1,9 @@
 package hunt
 
+import (
+	"distsim/internal/resources/hanglimit"
+)
+
 // A SavedPlan is the result of a plan that a team keeps as a regression test.
 type SavedPlan struct {
 	File   string `json:"file"`
@@ -24,6 +28,12 @@ const (
 
 // Fails reports whether the plan has a new cause.
 func (p SavedPlan) Fails() bool { return p.Result == PlanFailed }
+
+// OverTime reports whether it fails only because a step has reached its limit of time.
+func (p SavedPlan) OverTime() bool { return p.Fails() && hanglimit.Reached(p.Property, p.Detail) }
+
+// Violated reports whether it fails for any other reason.
+func (p SavedPlan) Violated() bool { return p.Fails() && !p.OverTime() }
 
 // Undecided reports whether a checker could not decide it.
 func (p SavedPlan) Undecided() bool { return p.Result == PlanInconclusive }

@@ -55,6 +55,8 @@ type Session struct {
 	ended   bool // no further seed will run
 	halted  bool // whatever KeepGoing says
 
+	overTime, violated bool // a run has failed because a step has reached its limit of time, or for another reason
+
 	first    []Result // that run again
 	repeated bool
 	doubts   doubt.List  // of the repeated runs
@@ -183,6 +185,9 @@ func (s *Session) Stopped() bool {
 func (s *Session) End(sums *Sweep) *Sweep {
 	sums.Failed, sums.Known, sums.Plans = s.failed, s.Known.Seen(), s.Tried
 	sums.Undecided, sums.Tallies = s.Undecided, s.Known
-	sums.Drawn, sums.TooSlow = s.Drawn, s.TooSlow()
+	sums.Drawn, sums.Slow, sums.TooSlow = s.Drawn, s.IsSlow(), s.TooSlow()
 	return sums
 }
+
+// IsSlow reports whether runs have failed only because a step has reached its limit of time.
+func (s *Session) IsSlow() bool { return s.overTime && !s.violated }

@@ -19,6 +19,7 @@ type Sweep struct {
 	Tallies   Known // nil in a report that was read from JSON
 
 	Failed   bool // some seed has a violation that is neither expected nor known
+	Slow     bool // each of those only says that a step has reached its limit of time
 	Known    bool // some seed has a known one
 	Expected bool // some seed has an expected one
 	Missing  bool // some seed lacks a violation that every seed must have
@@ -57,6 +58,7 @@ const (
 	SignOfBug // this, WrongSetUp and Doubted are the classes of a doubt that stands
 	NeverViolated
 
+	OverTime // of a step; see package hanglimit
 	WrongSetUp
 
 	TooSlow
@@ -77,9 +79,9 @@ func (r Reason) Exit() int {
 	switch {
 	case r == Interrupted:
 		return 130
-	case r < WrongSetUp:
+	case r < OverTime:
 		return 1
-	case r == WrongSetUp:
+	case r <= WrongSetUp:
 		return 2
 	case r < OnlyExpected:
 		return 3
@@ -90,7 +92,7 @@ func (r Reason) Exit() int {
 // Word begins the verdict of a test that does not pass for a reason.
 func (r Reason) Word() string {
 	switch {
-	case r == WrongSetUp:
+	case r == OverTime, r == WrongSetUp:
 		return doubt.Mistake.String()
 	case r.Exit() == Doubted.Exit() && r != NoSeeds: // a test without any run has ended with an error of its own
 		return doubt.Inconclusive.String()
@@ -108,15 +110,17 @@ func (s *Sweep) Reasons() (all []Reason) {
 		totals = *s.Totals
 	}
 	doubts := s.Doubts()
+	violated, overTime := s.Failed && !s.Slow, s.Failed && s.Slow || slices.ContainsFunc(s.Plans, SavedPlan.OverTime)
 	for reason, applies := range []bool{
 		Interrupted:      s.Interrupted,
-		WithoutFaults:    totals.WithoutFaults && (s.Failed || slices.ContainsFunc(doubts.Standing, IsVacuous)),
-		PlanFails:        slices.ContainsFunc(s.Plans, SavedPlan.Fails),
+		WithoutFaults:    totals.WithoutFaults && (violated || !overTime && slices.ContainsFunc(doubts.Standing, IsVacuous)),
+		PlanFails:        slices.ContainsFunc(s.Plans, SavedPlan.Violated),
 		Setback:          s.Setback,
-		Violations:       s.Failed,
+		Violations:       violated,
 		MissingViolation: s.Missing,
 		SignOfBug:        doubts.Class() == doubt.Bug,
-		NeverViolated:    s.Unseen,
+		NeverViolated:    s.Unseen && !overTime,
+		OverTime:         overTime,
 		WrongSetUp:       doubts.Class() == doubt.Mistake,
 		TooSlow:          s.TooSlow,
 		Doubted:          doubts.Class() == doubt.Inconclusive,

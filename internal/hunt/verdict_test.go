@@ -12,6 +12,8 @@ func TestVerdicts(t *testing.T) {
 	plan := func(result string) []SavedPlan {
 		return []SavedPlan{{Result: PlanPassed}, {Result: result}}
 	}
+	slow := SavedPlan{Result: PlanFailed, Property: "hang", Detail: "a checker does not return: no progress for 1m0s"}
+	endless := SavedPlan{Result: PlanFailed, Property: "hang", Detail: "a step of n1 does not end"}
 	for name, c := range map[string]struct {
 		sweep Sweep
 		want  Reason
@@ -36,6 +38,10 @@ func TestVerdicts(t *testing.T) {
 		"a saved plan fails":                     {Sweep{Plans: plan(PlanFailed)}, PlanFails, 1},
 		"a saved plan is undecided":              {Sweep{Ran: 2, Plans: plan(PlanInconclusive)}, PlanUndecided, 3},
 		"a saved plan is known":                  {Sweep{Ran: 2, Plans: plan(PlanKnown)}, NoViolations, 0},
+		"a slow step":                            {Sweep{Ran: 1, Failed: true, Slow: true, Unseen: true, Totals: &Totals{WithoutFaults: true}}, OverTime, 2},
+		"a slow step in a saved plan":            {Sweep{Plans: []SavedPlan{slow}}, OverTime, 2},
+		"a slow step beside a violation":         {Sweep{Ran: 1, Failed: true, Plans: []SavedPlan{slow}}, Violations, 1},
+		"a hang that no clock has decided":       {Sweep{Plans: []SavedPlan{slow, endless}}, PlanFails, 1},
 		"no seed":                                {Sweep{}, NoSeeds, 3},
 	} {
 		if got := c.sweep.Verdict(); got != c.want || got.Exit() != c.exit {

@@ -3,6 +3,7 @@ package run
 import (
 	"cmp"
 	"distsim/internal/check/outage"
+	"distsim/internal/resources/hanglimit"
 	"fmt"
 	"time"
 
@@ -104,7 +105,7 @@ func (r *request) try() (*attempt, ending) {
 	t, pulse := &attempt{request: *r}, &pulse{}
 	t.guard.pulse = pulse
 	account := &pulse.account
-	account.Hang = cmp.Or(max(r.opt.Shortcuts.Hang, 0), r.opt.Hang)
+	account.Hang = cmp.Or(max(r.opt.Shortcuts.Hang, 0), hanglimit.Raised(r.opt.Hang))
 	account.Audits = r.system.Audit != nil && r.rules.Has(semantics.RecordedFile)
 	account.Debugger, _ = r.opt.Observer.(guests.Debugger)
 	account.Settings = r.settings.OfGuests()
@@ -129,7 +130,7 @@ func (t *attempt) execute() error {
 	if t.plan.Date.IsZero() {
 		t.plan.Date = t.system.World.Date
 	}
-	if err := guests.CheckDate(t.plan.Date); err != nil {
+	if err := cmp.Or(guests.CheckDate(t.plan.Date), hanglimit.Check()); err != nil {
 		return err
 	}
 	fs, err := t.fileSystem()

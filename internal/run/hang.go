@@ -1,19 +1,20 @@
 package run
 
 import (
-	"cmp"
 	"fmt"
 	"runtime"
 	"strings"
 	"time"
 
 	"distsim/checker"
+	"distsim/internal/guests"
 	"distsim/internal/lazyregexp"
+	"distsim/internal/resources/hanglimit"
 	"distsim/sim"
 )
 
 // HangProperty is violated by a run that stands still: code under test, or a judge, does not return.
-const HangProperty = "hang"
+const HangProperty = hanglimit.Property
 
 // cut ends a run before the event in which it hung.
 type cut struct {
@@ -24,10 +25,10 @@ type cut struct {
 // hung gives an abandoned run a result. Its goroutine may go on changing its world, so the plan
 // runs again in another one, up to the event that did not end.
 func (t *Trial) hung(p *pulse) error {
-	limit := cmp.Or(t.opt.Hang, DefaultHang)
+	limit := watchdogLimit(t.opt.Hang)
 	stack, stage := stackOf(*p.goroutine.Load()), p.stage.Load()
 	if stage == building {
-		return fmt.Errorf("building the world of seed %d does not return: no progress for %v\n%s", t.plan.Seed, limit, stack)
+		return fmt.Errorf("building the world of seed %d does not return: %s", t.plan.Seed, standstill(limit, stack))
 	}
 	event, node := last(p.world.Load())
 	at := cut{events: event - 1, whole: stage == judging}
@@ -37,7 +38,7 @@ func (t *Trial) hung(p *pulse) error {
 		again = t.prefix(cut{})
 	}
 	if again == nil {
-		return fmt.Errorf("seed %d hangs: no progress for %v\n%s", t.plan.Seed, limit, stack)
+		return fmt.Errorf("seed %d hangs: %s", t.plan.Seed, standstill(limit, stack))
 	}
 	t.last = again
 	if alarm != nil {
@@ -46,6 +47,35 @@ func (t *Trial) hung(p *pulse) error {
 	}
 	again.result.Findings = append(again.result.Findings, hanging(again.world, event, node, at.whole, limit, stack))
 	return nil
+}
+
+// standstill ends the error of a hang that has no run to show.
+func standstill(limit time.Duration, stack string) string {
+	return fmt.Sprintf("%s%v; %s\n%s", hanglimit.NoProgress, limit, hanglimit.Remedy, stack)
+}
+
+// overTime returns an error if one of some runs has reached a limit of time. That it differs from the others then says
+// nothing about determinism.
+func overTime(runs ...*Result) error {
+	for _, r := range runs {
+		for _, f := range r.Findings {
+			if hanglimit.Reached(f.Property, f.Detail) {
+				return guests.Trouble(fmt.Sprintf("in some runs of seed %d, %s; %s", r.Plan.Seed, f.Detail, hanglimit.Remedy))
+			}
+		}
+	}
+	return nil
+}
+
+// InTime wraps a function that repeats a run, so that a rerun which reaches a limit of time is an error.
+func InTime(again func(Options) (*Result, error)) func(Options) (*Result, error) {
+	return func(opt Options) (*Result, error) {
+		r, err := again(opt)
+		if err != nil {
+			return r, err
+		}
+		return r, overTime(r)
+	}
 }
 
 // prefix runs the plan again up to a cut, with records; nil if that fails.
@@ -66,13 +96,13 @@ func (t *Trial) prefix(at cut) *attempt {
 
 func hanging(w *sim.World, event uint64, node sim.NodeID, judged bool, limit time.Duration, stack string) Finding {
 	v := sim.Violation{Property: HangProperty, At: w.Now(), Seq: w.Trace().Len, Stack: stack,
-		Detail: fmt.Sprintf("a checker does not return: no progress for %v", limit)}
+		Detail: fmt.Sprintf("a checker does not return: %s%v", hanglimit.NoProgress, limit)}
 	v.Evidence.Symptom = "a checker does not return: no progress for …"
 	if !judged {
 		v.Evidence.Symptom = "event … does not end: no progress for …"
-		v.Detail = fmt.Sprintf("event %d does not end: no progress for %v", event, limit)
+		v.Detail = fmt.Sprintf("event %d does not end: %s%v", event, hanglimit.NoProgress, limit)
 		if node != 0 {
-			v.Detail = fmt.Sprintf("the step of %v in event %d does not return: no progress for %v", node, event, limit)
+			v.Detail = fmt.Sprintf("the step of %v in event %d does not return: %s%v", node, event, hanglimit.NoProgress, limit)
 			v.Evidence.Symptom = "the step of … in event … does not return: no progress for …"
 			v.Nodes = []sim.NodeID{node}
 		}

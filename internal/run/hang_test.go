@@ -1,6 +1,7 @@
 package run_test
 
 import (
+	"errors"
 	"runtime"
 	"slices"
 	"strings"
@@ -10,6 +11,8 @@ import (
 
 	"distsim/checker"
 	"distsim/faults"
+	"distsim/internal/guests"
+	"distsim/internal/resources/hanglimit"
 	"distsim/internal/run"
 	"distsim/sim"
 	"distsim/sim/history"
@@ -157,7 +160,7 @@ func TestHangs(t *testing.T) {
 				t.Fatal(err)
 			}
 			f := findingOn(r, run.HangProperty)
-			if f == nil || !strings.Contains(f.Stack, name) || r.Verdict() != checker.Violated {
+			if f == nil || !strings.Contains(f.Stack, name) || r.Verdict() != checker.Violated || !hanglimit.Reached(f.Property, f.Detail) {
 				t.Fatalf("got %+v, want a hang with its stack", f)
 			}
 			if place == "node" {
@@ -177,6 +180,28 @@ func TestHangs(t *testing.T) {
 	building.Build = func(*run.Setup) { s.wait() }
 	if _, err := building.RunWatched(plan(), s.look); err == nil || !strings.Contains(err.Error(), "(*stuck).wait") {
 		t.Errorf("a build that hangs: %v", err)
+	}
+}
+
+// A step that ends within its limit in one run and not in the next is no evidence against determinism.
+func TestASlowRerunIsTrouble(t *testing.T) {
+	quick := func(opt run.Options) (*run.Result, error) { return misbehaving("node", func() {}).Run(plan(), opt) }
+	slow := func(run.Options) (*run.Result, error) {
+		s := newStuck(t)
+		return misbehaving("node", s.wait).RunWatched(plan(), s.look)
+	}
+	first := mustRun(t, misbehaving("node", func() {}), plan(), run.Options{})
+	hung, err := slow(run.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, retraced := run.Retrace(first, slow, false)
+	_, _, slower := run.Repeat(first, slow)
+	_, _, quicker := run.Repeat(hung, quick)
+	for i, err := range []error{retraced, slower, quicker} {
+		if !errors.As(err, new(guests.Trouble)) || !strings.Contains(err.Error(), "SIM_HANG") {
+			t.Errorf("case %d: got %v, want trouble that names the setting", i, err)
+		}
 	}
 }
 

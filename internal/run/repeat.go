@@ -24,6 +24,9 @@ func Repeat(first *Result, again func(Options) (*Result, error)) (*Result, sim.D
 	if d.Same {
 		return second, d, nil
 	}
+	if err := overTime(first, second); err != nil {
+		return nil, sim.Divergence{}, err
+	}
 	third, err := again(recording)
 	if err != nil {
 		return second, d, nil

@@ -60,7 +60,10 @@ const inGuests = "a guest that prints, hashes or sorts a memory address, or argu
 // the first time; closely, it also compares payloads and views of two more runs. It returns nil if all
 // agree, and no node has changed a message that another one could still see.
 func Retrace(first *Result, again func(Options) (*Result, error), closely bool) (*Unsteady, error) {
-	again = uncached(again)
+	if overTime(first) != nil { // a known cause; where it was stopped depends on the machine
+		return nil, nil
+	}
+	again = InTime(uncached(again))
 	second, err := again(Options{Shortcuts: Shortcuts{Messages: true}, scrutiny: scrutiny{earlier: first}})
 	if err != nil {
 		return nil, err

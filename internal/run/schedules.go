@@ -1,7 +1,6 @@
 package run
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 
@@ -54,8 +53,8 @@ func (t *Trial) trySchedules(style schedule.Schedules) error {
 		return nil
 	}
 	s.attempt.monitor.watch.Leave()
-	limit, stack := cmp.Or(t.opt.Hang, DefaultHang), stackOf(*s.pulse.goroutine.Load())
-	return fmt.Errorf("a random schedule of seed %d hangs: no progress for %v\n%s", t.plan.Seed, limit, stack)
+	limit, stack := watchdogLimit(t.opt.Hang), stackOf(*s.pulse.goroutine.Load())
+	return fmt.Errorf("a random schedule of seed %d hangs: %s", t.plan.Seed, standstill(limit, stack))
 }
 
 // search tries schedules until their work is spent. With comeback, it then tries one in which a leader returns.

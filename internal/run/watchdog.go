@@ -11,11 +11,17 @@ import (
 
 	"distsim/checker"
 	"distsim/internal/guests"
+	"distsim/internal/resources/hanglimit"
 	"distsim/sim"
 )
 
 // DefaultHang is Options.Hang if that is zero.
 const DefaultHang = time.Minute
+
+// watchdogLimit is for how long a run may stand still with some Options.Hang.
+func watchdogLimit(hang time.Duration) time.Duration {
+	return hanglimit.Raised(cmp.Or(hang, DefaultHang))
+}
 
 // looks is how often a watchdog looks in vain before a run hangs. It counts looks, not time, so
 // that a process which was stopped for a while is not accused.
@@ -106,7 +112,7 @@ func looking(limit time.Duration) (look <-chan time.Time, stop func()) {
 	if limit < 0 {
 		return nil, func() {}
 	}
-	ticker := time.NewTicker(max(cmp.Or(limit, DefaultHang)/looks, 1))
+	ticker := time.NewTicker(max(watchdogLimit(limit)/looks, 1))
 	return ticker.C, ticker.Stop
 }
 

@@ -57,7 +57,7 @@ func TestHangsEndTheSearch(t *testing.T) {
 		"spinning when fuzzed":    "not run, because another plan hangs",
 	} {
 		out := newModule(t).fails(t, system, "RAPID_SEED=1 RAPID_NOFAILFILE=true", more,
-			"hang violated at ", "the step of n1 in event ", "not shrunk, because each run would hang: seed ", "child_test.go:", "SIM_PLAN=testdata/sim/")
+			"hang violated at ", "ERROR: look for a loop", "the step of n1 in event ", "not shrunk, because each run would hang: seed ", "child_test.go:", "SIM_PLAN=testdata/sim/")
 		if n := strings.Count(out, "hang violated at "); n > 3 {
 			t.Errorf("%s: the hang is told %d times:\n%s", system, n, out)
 		}

@@ -78,6 +78,8 @@
 //	SIM_KEEP_GOING=1 go on after a failure, as with Config.KeepGoing; 0 turns that off
 //	SIM_NO_FAULTS=1  run seed 1 without faults
 //	SIM_KNOWN=0      ignore the file of known causes
+//	SIM_HANG=5m      let one step take at least this long before it counts as a hang
+//	SIM_SKIP_NATIVE=1    skip tests of native programs if this machine refuses ptrace
 //	SIM_CHECKPOINTS=off  do not cache booted guests; a size such as 8GiB limits that cache
 //
 // # Generated plans

@@ -63,7 +63,7 @@ func (r *runner) decide(t *testing.T, sweep *hunt.Sweep) {
 			sweep.Proven, more = s.sweep(s.seen.sweep(r.cfg.Judge)).Confirms(open)
 		}
 	})
-	sweep.Failed = !passed
+	sweep.Failed, sweep.Slow = !passed, s.hunt.IsSlow()
 }
 
 // tellOfControl says at once what is wrong with the run of guests that had no faults, as the seeds take long.

@@ -17,6 +17,7 @@ import (
 	"distsim/internal/explain/outline"
 	"distsim/internal/guests/guesttrace"
 	"distsim/internal/plan/faultkind"
+	"distsim/internal/resources/hanglimit"
 	"distsim/internal/run"
 	"distsim/internal/shrink/reduce"
 	"distsim/internal/text/english"
@@ -59,6 +60,9 @@ func (o *Outcome) write(whole bool, width int) string {
 		m.counterexample(o.small)
 	default:
 		m.failure(o.Findings[0], whole)
+	}
+	if o.Failed() && hanglimit.Reached(o.Findings[0].Property, o.Findings[0].Detail) {
+		m.line(1, "ERROR: %s", hanglimit.Remedy)
 	}
 	if o.Failed() && o.Result.Guests.Any() && !whole { // their stacks, calls and records are long
 		return fitted(m.String(), width)

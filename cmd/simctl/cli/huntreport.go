@@ -14,6 +14,7 @@ import (
 	"distsim/internal/hunt/engine"
 	"distsim/internal/report/cause"
 	"distsim/internal/report/shrunk"
+	"distsim/internal/resources/hanglimit"
 	"distsim/internal/text/english"
 )
 
@@ -94,10 +95,12 @@ func huntVerdict(rep *engine.HuntReport, why hunt.Reason) verdict {
 	case hunt.WithoutFaults:
 		v.reason = "even without any fault"
 	case hunt.PlanFails:
-		p := failedPlans(rep)[0]
+		p := plansThat(rep, hunt.SavedPlan.Violated)[0]
 		v.reason = fmt.Sprintf("the saved plan %s violates %s", p.File, p.Property)
 	case hunt.PlanUndecided:
 		v.reason = fmt.Sprintf("the saved plan %s is undecided", plansThat(rep, hunt.SavedPlan.Undecided)[0].File)
+	case hunt.OverTime:
+		v.reason, v.hint = overTime, hanglimit.Remedy
 	case hunt.Setback:
 		v.reason = rep.Setback.Detail
 	case hunt.MissingViolation:

@@ -181,6 +181,8 @@ func (d *replayDocument) status() error {
 		return status(d.Exit())
 	case *d.AsExpected:
 		return nil
+	case d.Exit() == exitBadInput:
+		return exitStatus(exitBadInput)
 	default:
 		return exitStatus(exitUnexpected)
 	}

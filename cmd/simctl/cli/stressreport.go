@@ -16,6 +16,7 @@ import (
 	"distsim/cmd/simctl/internal/stress/render"
 	"distsim/internal/doubt"
 	"distsim/internal/guests"
+	"distsim/internal/resources/hanglimit"
 	"distsim/internal/text/english"
 	"distsim/internal/text/shell"
 )
@@ -55,7 +56,7 @@ func (a *app) reportStress(reports []*stress.Report, f *stressFlags) error {
 	if f.Events {
 		return cmp.Or(exported, status(v.exit))
 	}
-	if slices.ContainsFunc(reports, func(r *stress.Report) bool { return r.Runs > 0 && r.To != nil && *r.To < f.seeds.to }) {
+	if v.hint == "" && slices.ContainsFunc(reports, func(r *stress.Report) bool { return r.Runs > 0 && r.To != nil && *r.To < f.seeds.to }) {
 		v.hint = fmt.Sprintf("a course lab gets seeds 1-%d; for more, add --seeds 1-100 or --for 10m", stress.LabSeeds)
 	}
 	return cmp.Or(exported, a.conclude(title, v, f.json, document, func() {
@@ -112,6 +113,9 @@ func stressVerdict(reports []*stress.Report) (sum stress.Report, v verdict) {
 		}
 	}
 	v = verdict{exit: stressExit(&sum), reason: render.Counts(&sum)}
+	if sum.IsSlow() {
+		v.hint = overTime + "; " + hanglimit.Remedy
+	}
 	var unjudged []string
 	if n := len(sum.Tests) - sum.Count(stress.Pass); n > 0 {
 		unjudged = append(unjudged, english.Amount(n, "test"))
@@ -131,9 +135,9 @@ func stressExit(rep *stress.Report) int {
 	switch {
 	case rep.Interrupted:
 		return exitInterrupted
-	case rep.Count(stress.Fail) > 0:
+	case rep.Count(stress.Fail) > 0 && !rep.IsSlow():
 		return exitUnexpected
-	case rep.Error != "":
+	case rep.Error != "", rep.IsSlow():
 		return exitBadInput
 	case rep.Count(stress.NotRun) > 0, rep.Count(stress.Inconclusive) > 0, rep.Count(stress.Pass) == 0:
 		return exitInconclusive

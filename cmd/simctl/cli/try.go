@@ -15,6 +15,7 @@ import (
 	"distsim/cmd/simctl/internal/try"
 	"distsim/internal/doubt"
 	"distsim/internal/files"
+	"distsim/internal/resources/hanglimit"
 )
 
 const tryHelp = `Run a Linux program as the only node of a world, twice, to see whether it works in the
@@ -107,6 +108,10 @@ func (a *app) showTried(r *try.Report, asJSON bool) error {
 	verdict, repeats := r.Doubts.Class(), "yes, a second run has the same log and trace hash"
 	if !r.Repeats || !r.Passed && verdict == doubt.Scope {
 		verdict = doubt.Bug
+	}
+	if hanglimit.Reached(r.End, r.Detail) {
+		verdict = doubt.Mistake
+		a.env.Notef("note: %s", hanglimit.Remedy)
 	}
 	exit := verdict.Exit()
 	if asJSON {

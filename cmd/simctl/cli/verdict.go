@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"distsim/internal/resources/hanglimit"
 	"distsim/internal/text/english"
 	"distsim/scenarios"
 )
@@ -22,6 +23,9 @@ const (
 	verdictError        = "ERROR"
 	verdictInterrupted  = "INTERRUPTED"
 )
+
+// overTime is the reason for the verdict on a hang that only a clock has decided.
+const overTime = "a step has reached its limit of time"
 
 // A verdict is the result of a command. The word of its headline follows from the exit status, so the two agree.
 type verdict struct {
@@ -102,6 +106,8 @@ func runVerdict(r *scenarios.Report) verdict {
 	switch {
 	case v.word() == verdictInconclusive:
 		v.reason = of(undecided) + " undecided"
+	case v.word() == verdictError:
+		v.reason, v.hint = overTime, hanglimit.Remedy
 	case r.OutsideOf == "" && len(missing) > 0 && !slices.ContainsFunc(violated, mustHold):
 		v.missing, v.reason = true, "no violation of "+strings.Join(propertyNames(missing), ", ")
 	case len(violated) > 0:

@@ -6,6 +6,7 @@ import (
 	"distsim/internal/guests"
 	"distsim/internal/guests/process"
 	"distsim/internal/guests/system/wire"
+	"distsim/internal/resources/hanglimit"
 )
 
 // DefaultLimit is the CPU time of a step after which a guest hangs. The race detector slows a program down.
@@ -43,9 +44,12 @@ func (n *node) chargeStep(idle *wire.Message) {
 // open charges the boot, and gives the process the run's limit if that is the lower one.
 func (n *node) open() {
 	n.charge(guests.BootWork + n.spec.Boot)
-	n.limit = n.spec.Limit
-	if p, ok := n.process.(limiter); ok && n.account.Hang > 0 && (n.limit < 0 || n.account.Hang < n.limit) {
+	n.limit = hanglimit.Raised(n.spec.Limit)
+	p, ok := n.process.(limiter)
+	if ok && n.account.Hang > 0 && (n.limit < 0 || n.account.Hang < n.limit) {
 		n.limit = n.account.Hang
+	}
+	if ok && n.limit != n.spec.Limit {
 		p.SetLimit(n.limit)
 	}
 }

@@ -19,7 +19,7 @@ func (n *node) apply(reply process.Reply) (errno int64, asked bool) {
 			n.lastOutput(reply.Effects)
 		}
 		_, _, stack := splitCrash(string(reply.Printed))
-		n.hung(stack)
+		n.hung(stack, false)
 		return 0, false
 	}
 	n.unapplied = reply

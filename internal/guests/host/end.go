@@ -14,6 +14,7 @@ import (
 	"distsim/internal/guests/guesttrace"
 	"distsim/internal/guests/process"
 	"distsim/internal/guests/suite"
+	"distsim/internal/resources/hanglimit"
 	"distsim/internal/semantics"
 )
 
@@ -145,7 +146,9 @@ func (n *node) failProbe(what string, exit evidence.Exit) {
 	n.end()
 }
 
-func (n *node) hung(stack string) {
+// hung handles a step that does not end. If it spins, the tracer has seen a loop that changes nothing. Otherwise only
+// its limit of CPU time speaks against it.
+func (n *node) hung(stack string, spins bool) {
 	n.forbidSaving()
 	if a := n.spec.Alone; a != nil && a.After != nil && a.After.Began {
 		a.After.Busy = true
@@ -155,8 +158,13 @@ func (n *node) hung(stack string) {
 	if n.spec.Alone == nil {
 		n.charge(uint64(n.limit / time.Microsecond))
 	}
-	text := fmt.Sprintf("%s on %v is in a busy loop: it has computed for %v without waiting", n.spec.Name, n.proc.ID(), n.limit)
-	n.failFor(evidence.Evidence{Symptom: text, Fact: n.spec.Name + " is in a busy loop", Limit: n.limit}, "hang", text, running(stack))
+	inLoop := fmt.Sprintf("%s on %v is in a busy loop: ", n.spec.Name, n.proc.ID())
+	symptom := fmt.Sprintf("%s%s%v without waiting", inLoop, hanglimit.Computed, n.limit)
+	detail := symptom
+	if spins {
+		detail = inLoop + "it has spun for a minute of simulated time without changing anything"
+	}
+	n.failFor(evidence.Evidence{Symptom: symptom, Fact: n.spec.Name + " is in a busy loop", Limit: n.limit}, hanglimit.Property, detail, running(stack))
 }
 
 // malformed handles what the system layer never sends.

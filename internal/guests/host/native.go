@@ -12,6 +12,7 @@ import (
 	"distsim/internal/guests/mounts"
 	"distsim/internal/guests/process"
 	"distsim/internal/guests/system/wire"
+	"distsim/internal/resources/hanglimit"
 	"distsim/internal/semantics"
 )
 
@@ -48,12 +49,12 @@ func (n *node) nativeEffect(m *wire.Message) bool {
 		return n.checks.conclude(m.ID, m.Name)
 	case wire.Hung:
 		n.logs.flush()
-		if frozen := m.N == 1; frozen {
+		if m.N == wire.Frozen {
 			n.proc.Logf("distsim: %s is in a busy loop, and does nothing more until it is killed", n.spec.Name)
-			n.raise(doubt.New(doubt.BusyLoop, "let it wait or sleep while it shuts down",
-				"had a busy loop after %s, so the rest of its shutdown was not tested", container.SignalName(int(n.stopSignal))))
+			n.raise(doubt.New(doubt.SlowShutdown, hanglimit.Remedy,
+				"computed for %v without waiting after %s, so the rest of its shutdown was not tested", n.limit, container.SignalName(int(n.stopSignal))))
 		} else {
-			n.hung(string(m.Data))
+			n.hung(string(m.Data), m.N == wire.Spins)
 		}
 	case wire.Forbidden:
 		n.forbidden(m)

@@ -52,7 +52,7 @@ func TestBusyLoopInAShutdownEndsWithTheKill(t *testing.T) {
 	plan := faults.Plan{Version: faults.Version, Seed: 1, Faults: []faults.Entry{at(1, time.Second, faults.Terminate{Target: n1, Grace: time.Second})}}
 	r := replay(t, node, plan)
 	wantOutcome(t, r, "up|bye|distsim: sh is in a busy loop, and does nothing more until it is killed|up")
-	wantParts(t, fmt.Sprint(r.Coverage.Doubts), "n1 had a busy loop after SIGTERM")
+	wantParts(t, fmt.Sprint(r.Coverage.Doubts), "n1 computed for 300ms without waiting after SIGTERM", "SIM_HANG")
 	if again := replay(t, node, plan); again.Hash != r.Hash {
 		t.Errorf("the hashes are %x and %x", r.Hash, again.Hash)
 	}

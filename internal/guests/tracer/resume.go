@@ -182,7 +182,7 @@ func (t *thread) run() (fault *siginfo, why pauseReason) {
 	case k.terminated && len(k.threads) > 1:
 		t.freeze()
 	default:
-		t.hang()
+		t.hang(wire.OverTime)
 	}
 	return nil, noPause
 }
@@ -216,19 +216,21 @@ func (k *tracer) tick() bool {
 // grace period.
 func (t *thread) freeze() {
 	t.k.frozen = true
-	t.k.kernel.Emit(wire.Message{Kind: wire.Hung, N: 1})
+	t.k.kernel.Emit(wire.Message{Kind: wire.Hung, N: wire.Frozen})
 	for !t.dead {
 		t.park(0)
 	}
 }
 
-func (t *thread) hang() { t.k.kernel.End(wire.Message{Kind: wire.Hung, Data: []byte(t.stack())}) }
+func (t *thread) hang(kind int64) {
+	t.k.kernel.End(wire.Message{Kind: wire.Hung, N: kind, Data: []byte(t.stack())})
+}
 
 // pauseSpin lets other threads run, and returns for how long. Each try costs a tick, so the pauses grow.
 func (t *thread) pauseSpin(spun int64) int64 {
 	const longest, forever = 1e9, 60e9
 	if spun > forever && t.k.Hang > 0 {
-		t.hang()
+		t.hang(wire.Spins)
 	}
 	pause := min(max(spun/2, burstTime), longest)
 	t.reportLoop(spun)

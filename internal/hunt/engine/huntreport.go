@@ -10,6 +10,7 @@ import (
 	"distsim/internal/doubt"
 	"distsim/internal/hunt"
 	"distsim/internal/plan/matrix"
+	"distsim/internal/resources/hanglimit"
 	"distsim/internal/run"
 	"distsim/internal/shrink"
 )
@@ -235,6 +236,7 @@ func (r *HuntReport) sweep() *hunt.Sweep {
 		Proven: r.proven, More: r.more, Final: r.final, Dispelled: r.dispelled,
 		Checker: r.Coverage.NeedsOperations, Replay: r.To != nil && *r.To == r.From && len(r.Shards) == 0,
 	}
+	s.Slow = !slices.ContainsFunc(r.Failures, func(x Failure) bool { return !hanglimit.Reached(x.Property, x.Detail) })
 	s.IdleShard = len(r.Shards) == 1 && r.To != nil && r.From > *r.To
 	expects := r.promise == SometimesFails || slices.ContainsFunc(r.Shards, func(x hunt.ShardRun) bool { return x.Expects })
 	s.Unseen = expects && r.Declared == 0 && r.Ran > 0

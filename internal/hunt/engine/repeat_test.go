@@ -50,7 +50,7 @@ func TestHuntEndsAfterAFewHangs(t *testing.T) {
 	})
 	s.Hang = 40 * time.Millisecond
 	rep := huntSeeds(t, Hunt{Scenario: s, From: 1, To: 1 << 40, Keep: true})
-	if len(rep.Failures) != hunt.MostHangs || rep.Failures[0].Property != "hang" || rep.Ran < hunt.MostHangs || rep.Ran > 100 {
+	if len(rep.Failures) != hunt.MostHangs || rep.Failures[0].Property != "hang" || rep.Exit() != 2 || rep.Failures[0].Report.Exit() != 2 || rep.Ran < hunt.MostHangs || rep.Ran > 100 {
 		t.Errorf("after %d runs: %+v, want %d hangs", rep.Ran, rep.Failures, hunt.MostHangs)
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"distsim/internal/describe/story"
 	"distsim/internal/evidence"
 	"distsim/internal/plan/planerr"
+	"distsim/internal/resources/hanglimit"
 	"distsim/internal/run"
 	"distsim/internal/self"
 	"distsim/sim"
@@ -140,6 +141,8 @@ func (r *Report) Exit() int {
 		return 0
 	case r.undecided():
 		return 3
+	case r.overTime():
+		return 2
 	case r.Verdict == "violated" || r.Verdict == "stalled" || r.AsDeclared != nil:
 		return 1
 	case r.Verdict == "unknown":
@@ -147,6 +150,18 @@ func (r *Report) Exit() int {
 	default:
 		return 0
 	}
+}
+
+// overTime reports whether a step has reached its limit of time, and no other property is violated that must hold.
+func (r *Report) overTime() (reached bool) {
+	for _, p := range r.Properties {
+		if hanglimit.Reached(p.Name, p.Detail) {
+			reached = true
+		} else if p.verdict.Broken() && p.promise == Holds {
+			return false
+		}
+	}
+	return reached
 }
 
 // undecided reports that nobody knows whether the outcome is as declared, for want of a

@@ -9,6 +9,7 @@ import (
 
 	"distsim/cmd/simctl/internal/stress/cluster"
 	"distsim/internal/doubt"
+	"distsim/internal/resources/hanglimit"
 )
 
 // Version is that of the JSON form of a Report.
@@ -112,6 +113,15 @@ type Example struct {
 
 // Count is how many tests have a result.
 func (r *Report) Count(result string) int { return count(r.Tests, result) }
+
+// IsSlow reports whether tests fail, but only because a step has reached its limit of time.
+func (r *Report) IsSlow() bool {
+	isViolation := func(f Failure) bool { return !hanglimit.Reached(f.Kind, f.Summary) }
+	isViolated := func(t TestReport) bool {
+		return t.Result == Fail && (len(t.Failures) == 0 || slices.ContainsFunc(t.Failures, isViolation))
+	}
+	return r.Count(Fail) > 0 && !slices.ContainsFunc(r.Tests, isViolated)
+}
 
 // UnsupportedSubtests counts those of the tests that have passed.
 func (r *Report) UnsupportedSubtests() (n int) {

@@ -12,6 +12,7 @@ import (
 	"distsim/internal/guests"
 	"distsim/internal/guests/stdio"
 	"distsim/internal/guests/stdionode"
+	"distsim/internal/resources/hanglimit"
 	"distsim/sim"
 )
 
@@ -48,6 +49,9 @@ type Line struct {
 
 // Run runs the command twice, and reports the first run.
 func (c Command) Run(ctx context.Context) (*Report, error) {
+	if err := hanglimit.Check(); err != nil {
+		return nil, err
+	}
 	program, _, err := stdionode.Trace(c.Program)
 	if err != nil {
 		return nil, err

@@ -12,7 +12,7 @@ const (
 	Kill          Kind = iota + 192 // event: SIGKILL for one of the processes beside the first whose titles contain Name; N picks it
 	Killed                          // effect; ID: that process, or 0 if there is none; Name: its title
 	Crashed                         // effect; ID: a process; Name: its name, fatal signal and instruction, with NUL between them; Data: the stack; N: 1 if it is the first process
-	Hung                            // effect; Data: the stack. With N 1 the node lives on, but runs no more
+	Hung                            // effect; Data: the stack; N: OverTime, Frozen or Spins
 	Trouble                         // effect; Name completes a sentence about what the real machine has done to the program
 	HostFile                        // effect: the first use of the content of a mounted file or directory; Name: its path; Data: the real path
 	Load                            // effect; ID: a file; N: an offset. Ask follows, and Mailbox.Answer has the next Content from there on; none at the end
@@ -54,3 +54,10 @@ const CollectShared = CollectStores - 2
 // NotesFD is the descriptor of a file in memory, to which the tracers of one simulator append what they have found
 // out about executables. That saves only time.
 const NotesFD = 5
+
+// The kinds of Hung.
+const (
+	OverTime = iota // a thread has reached its limit of CPU time
+	Frozen          // likewise in a shutdown; the node lives on, but runs no more
+	Spins           // a loop that changes nothing has lasted too long in virtual time
+)

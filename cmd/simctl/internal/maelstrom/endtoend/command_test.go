@@ -45,8 +45,8 @@ func TestSweepProgramsWithoutEndAreStopped(t *testing.T) {
 	bad("long line").fails(t, false, "printed a line of more than 16 MiB", "handling an echo")
 	badLockstep("long-line", "").fails(t, false, "printed a line of more than 16 MiB", "handling an echo")
 	hangSoon(t) // to print those lines can take longer
-	bad("spin").fails(t, false, "is in a busy loop", "handling an echo", "main.misbehave")
-	badLockstep("spin", os.DevNull).fails(t, false, "is in a busy loop", "handling an echo")
+	bad("spin").isTooSlow(t, "is in a busy loop", "handling an echo", "main.misbehave")
+	badLockstep("spin", os.DevNull).isTooSlow(t, "is in a busy loop", "handling an echo")
 }
 
 func TestTroubleOfTheRealMachineIsAnError(t *testing.T) {

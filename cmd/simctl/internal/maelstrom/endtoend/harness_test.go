@@ -152,6 +152,17 @@ func (s solution) passes(t *testing.T, from, to int) string {
 // The failure is explained only if explain is set, as that takes long.
 func (s solution) fails(t *testing.T, explain bool, want ...string) string {
 	t.Helper()
+	return s.exits(t, 1, explain, want...)
+}
+
+// isTooSlow is fails for a program that reaches its limit of CPU time.
+func (s solution) isTooSlow(t *testing.T, want ...string) {
+	t.Helper()
+	s.exits(t, 2, false, append(want, "ERROR, a step has reached its limit", "SIM_HANG=")...)
+}
+
+func (s solution) exits(t *testing.T, wantStatus int, explain bool, want ...string) string {
+	t.Helper()
 	hunt := func(seeds string) (string, int) {
 		return simctl(t, s.command(t, "--strict", "--seeds", seeds, "-j", "1", fmt.Sprint("--no-explain=", !explain))...)
 	}
@@ -160,7 +171,7 @@ func (s solution) fails(t *testing.T, explain bool, want ...string) string {
 		out, status = hunt("2-20")
 	}
 	missing := slices.DeleteFunc(slices.Clone(want), func(text string) bool { return strings.Contains(out, text) })
-	if status != 1 || len(missing) > 0 || strings.Contains(out, "DOES NOT REPEAT") || !strings.Contains(out, "replay: ") {
+	if status != wantStatus || len(missing) > 0 || strings.Contains(out, "DOES NOT REPEAT") || !strings.Contains(out, "replay: ") {
 		t.Errorf("exit status %d, and the report lacks %q:\n%s", status, missing, out)
 	}
 	t.Log(out)

@@ -15,6 +15,7 @@ import (
 
 	"distsim/internal/child"
 	"distsim/internal/guests/stdio"
+	"distsim/internal/resources/hanglimit"
 )
 
 // protocolVersion is that of the lockstep protocol, which docs/programs/maelstrom.md describes.
@@ -74,7 +75,7 @@ func (p *lockstep) Step(t stdio.Turn) (reply stdio.Reply) {
 	}
 	p.pending = append(p.pending, t.Input...)
 	p.feed()
-	for again := true; again; again = !reply.Hung && reply.Ended == "" && p.feed() {
+	for again := true; again; again = !isLast(reply) && p.feed() {
 		fmt.Fprintf(p.turns, "turn %d %d %d\n", t.Monotonic, t.Wall, p.written) // if it is gone, await says so
 		reply = p.await()
 	}
@@ -82,7 +83,7 @@ func (p *lockstep) Step(t stdio.Turn) (reply stdio.Reply) {
 		p.idle.SetReadDeadline(time.Now().Add(longestDump))
 		_, _ = io.Copy(io.Discard, p.answers) // until the process has ended
 	}
-	if reply.Hung || reply.Ended != "" {
+	if isLast(reply) {
 		p.stop()
 	}
 	if reply.Wake > 0 && reply.Wake <= t.Monotonic { // or time would stand still
@@ -98,6 +99,9 @@ func (p *lockstep) Step(t stdio.Turn) (reply stdio.Reply) {
 	}
 	return reply
 }
+
+// isLast reports whether a process gets no turn after a reply.
+func isLast(r stdio.Reply) bool { return r.Hung || r.Ended != "" || r.Trouble != "" }
 
 // feed adds pending input to the pipe, and reports whether it took any.
 func (p *lockstep) feed() bool {
@@ -136,6 +140,7 @@ func (p *lockstep) start() (err error) {
 // await waits for the end of a turn.
 func (p *lockstep) await() stdio.Reply {
 	var began time.Duration // its CPU time at the first look
+	nap := hanglimit.Raised(longestNap)
 	for looks := time.Duration(0); ; looks++ {
 		p.idle.SetReadDeadline(time.Now().Add(patience))
 		_, err := p.answers.Peek(1)
@@ -153,10 +158,10 @@ func (p *lockstep) await() stdio.Reply {
 		switch {
 		case p.stdout.overflows():
 			return stdio.Reply{Ended: fmt.Sprintf("it printed more than %d MiB at once", mostOutput>>20)}
-		case used-began > stdio.Hang || p.stderr.overflows():
+		case used-began > hanglimit.Raised(stdio.Hang) || p.stderr.overflows():
 			return stdio.Reply{Hung: true}
-		case looks*patience > longestNap:
-			return stdio.Reply{Ended: fmt.Sprintf("it has waited for %v in a call that the simulator does not control", longestNap)}
+		case looks*patience > nap:
+			return stdio.Reply{Trouble: fmt.Sprintf("has waited for %v in a call that the simulator does not control, or for a processor; %s", nap, hanglimit.Remedy)}
 		}
 	}
 }
