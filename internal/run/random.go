@@ -7,8 +7,10 @@ import (
 	"strings"
 	"sync"
 
+	"distsim/internal/check/mistakes/source"
 	"distsim/internal/run/entropy"
 	"distsim/internal/self"
+	"distsim/internal/text/english"
 )
 
 // runners has the *pulse of each run that is under way, by the numbers of its goroutine and of its Procs that have started others.
@@ -36,6 +38,22 @@ func seededBytes(b []byte) bool {
 	}
 	w := found.(*pulse).world.Load()
 	return w != nil && w.Internals().Random(b)
+}
+
+// randomHint is a further line for the report of a run that did not repeat, with its line break. It says why the seed
+// may not decide crypto/rand, and is "" if nothing speaks for that.
+func randomHint() string {
+	const lead = "\n  the seed does not decide crypto/rand"
+	switch {
+	case entropy.IsOff():
+		return lead + " with GODEBUG=fips140=only; if the nodes use it, run the test with fips140=on"
+	case entropy.IsReplaced():
+		return lead + ", because the test has replaced rand.Reader; if the nodes use it, leave that variable alone"
+	}
+	if copies := source.EarlyReaders(); len(copies) > 0 {
+		return lead + " in a package that copies rand.Reader before distsim is initialized; let it read that variable at each use: " + english.Some(copies, 3)
+	}
+	return ""
 }
 
 // isRunner reports whether the caller is within pulse.follow, and so is one of the runners. It may say no for a very deep stack.

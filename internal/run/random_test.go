@@ -6,6 +6,7 @@ import (
 	"slices"
 	"sync"
 	"testing"
+	"testing/cryptotest"
 
 	"distsim/faults"
 	"distsim/internal/run"
@@ -69,5 +70,13 @@ func TestOnlyNodesGetCryptoRandFromTheSeed(t *testing.T) {
 			t.Errorf("%s repeats for another node, boot or seed, or outside the nodes", value)
 		}
 		seen[value] = true
+	}
+}
+
+func TestNodesFollowTheSeedAfterSetGlobalRandom(t *testing.T) {
+	want, _ := secretsOf(t, 1)
+	cryptotest.SetGlobalRandom(t, 7)
+	if got, _ := secretsOf(t, 1); !slices.Equal(got, want) {
+		t.Errorf("got %v, want %v", got, want)
 	}
 }

@@ -42,15 +42,19 @@ func (u *Unsteady) String() string {
 	return text + "; simlint finds most of these in the sources" + u.libraries
 }
 
-// LibraryHint is a further line for the report of a run that did not repeat, with its line break. It names calls in
-// libraries that the seed cannot decide, and is "" if there are none.
+// LibraryHint has further lines for the report of a run that did not repeat, each after a line break. They name calls
+// in libraries that the seed cannot decide. It is "" if there are none.
 func LibraryHint(r *Result) string {
 	const most = 3
 	calls := r.mistakes.LibraryCalls()
-	if len(calls) == 0 {
-		return ""
+	hint := ""
+	if len(calls) > 0 {
+		hint = "\n  the nodes may reach these calls, which the seed does not decide: " + english.Some(calls, most)
 	}
-	return "\n  the nodes may reach these calls, which the seed does not decide: " + english.Some(calls, most)
+	if !r.Guests.Any() {
+		hint += randomHint()
+	}
+	return hint
 }
 
 // inGuests is what is left to chance in a guest, whose goroutines, maps and clocks follow the seed.

@@ -12,6 +12,7 @@ import (
 	"distsim/checker"
 	"distsim/internal/guests"
 	"distsim/internal/resources/hanglimit"
+	"distsim/internal/run/entropy"
 	"distsim/sim"
 )
 
@@ -81,6 +82,7 @@ type ending struct {
 func (p *pulse) watch(look <-chan time.Time, code func() error) ending {
 	done := make(chan ending, 2)
 	p.done = done
+	entropy.Resume()
 	give(func(h *hand) { p.follow(h, code, done) })
 	var steps int64
 	for vain := 0; vain < looks; {

@@ -9,15 +9,40 @@ import (
 	"crypto/fips140"
 	"crypto/rand"
 	"io"
+	"reflect"
+	"sync"
 	"sync/atomic"
 )
 
 var supplier atomic.Pointer[func([]byte) bool]
 
 func init() {
-	if !fips140.Enabled() { // that mode may refuse any other reader
+	if !IsOff() {
 		rand.Reader = reader{rand.Reader}
 	}
+}
+
+// IsOff reports whether the process runs with GODEBUG=fips140=only, which refuses any reader but Go's own.
+func IsOff() bool { return fips140.Enforced() }
+
+var wrapping sync.Mutex
+
+// Resume wraps the reader that cryptotest.SetGlobalRandom has put in place of this package's. That function allows no
+// parallel tests, and it restores the earlier reader itself.
+func Resume() {
+	wrapping.Lock()
+	defer wrapping.Unlock()
+	if t := reflect.TypeOf(rand.Reader); t != nil && t.Kind() == reflect.Pointer && t.Elem().PkgPath() == "testing/cryptotest" && !IsOff() {
+		rand.Reader = reader{rand.Reader}
+	}
+}
+
+// IsReplaced reports whether other code has put a reader of its own in place of this package's.
+func IsReplaced() bool {
+	wrapping.Lock()
+	defer wrapping.Unlock()
+	_, wrapped := rand.Reader.(reader)
+	return !wrapped && !IsOff()
 }
 
 // Supply offers each read to fill, on the goroutine that reads. If fill returns false, the read gets real randomness.

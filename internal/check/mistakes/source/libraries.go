@@ -10,14 +10,19 @@ import (
 	"distsim/internal/golist"
 )
 
+// dependencies are the packages that the test links.
+var dependencies = sync.OnceValue(func() []golist.Package {
+	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
+	defer cancel()
+	listed, _ := golist.In(ctx, startDir, "GOPROXY=off").List("ImportPath,Dir,Standard,Module,Imports,GoFiles", "-e", "-deps", "-test", ".") // without sources there is no hint
+	return listed
+})
+
 // withLibraries is the main module with the packages that its test imports from other modules, apart from Go's and distsim's.
 var withLibraries = sync.OnceValue(func() *module {
 	own := mainModule()
 	m := &module{root: own.root, path: own.path, tested: own.tested, fset: token.NewFileSet(), packages: map[string]*pkg{}, libraries: map[string]string{}}
-	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
-	defer cancel()
-	listed, _ := golist.In(ctx, startDir, "GOPROXY=off").List("ImportPath,Dir,Standard,Module", "-e", "-deps", "-test", ".") // without sources there is no hint
-	for _, p := range listed {
+	for _, p := range dependencies() {
 		if !p.Standard && !p.Module.Main && !IsDistsim(p.Path()) {
 			m.libraries[p.Path()] = p.Dir
 		}
