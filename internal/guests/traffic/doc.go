@@ -35,8 +35,8 @@
 //
 // # Passwords that are left out
 //
-//   - HTTP: Authorization and cookies; in a URL, user:password@ and parameters such as password, secret, api_key and
-//     access_token
+//   - HTTP: Authorization, cookies, and the values of all headers that are neither short nor known to be harmless; in a
+//     URL, user:password@ and parameters such as password, secret, api_key and access_token
 //   - PostgreSQL: authentication, the value of PASSWORD for roles and user mappings, and passwords in connection strings
 //   - Redis: those of AUTH, HELLO, MIGRATE and ACL SETUSER, and settings of CONFIG and SENTINEL such as requirepass and
 //     auth-pass

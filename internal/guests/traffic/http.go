@@ -22,7 +22,7 @@ func (m *httpMessage) header(name, value string) {
 		"sec-fetch-mode", "server", "set-cookie", "te", "trailer", "transfer-encoding", "user-agent", "vary", "x-content-type-options",
 		"grpc-accept-encoding", "grpc-status-details-bin", "grpc-timeout":
 	default:
-		m.headers = join(m.headers, ", ", cut(name+": "+hideInURL(value), maxValue))
+		m.headers = join(m.headers, ", ", cut(name+": "+hideInHeader(name, value), maxValue))
 	}
 }
 
