@@ -1,4 +1,4 @@
-package project
+package container
 
 import (
 	"encoding/base64"
