@@ -125,7 +125,7 @@ func addMaelstromParams(flags *pflag.FlagSet) {
 }
 
 func (f *maelstromFlags) add(flags *pflag.FlagSet) {
-	flags.StringArrayVar(&f.env, "env", nil, "give the program a variable, as `NAME=VALUE` or NAME, and record it in plans; repeat for more")
+	flags.StringArrayVar(&f.env, "env", nil, "give the program a variable: plans record `NAME=VALUE`, and NAME passes on a secret of your shell; repeat for more")
 	flags.StringArrayVarP(&f.nodes, "node", "n", nil, "the `name` of a node; repeat for more")
 	flags.StringVar(&f.nodesFile, "nodes-file", "", "a `file` with the name of a node on each line")
 	flags.BoolVar(&f.logStderr, "log-stderr", false, "print what the nodes log in the first seed, or in the one that fails")
@@ -186,7 +186,7 @@ func (a *app) maelstromParams(flags *pflag.FlagSet, f *maelstromFlags, args []st
 		return nil, in("--bin "+bin, err)
 	}
 	for _, name := range p.NamedVariables() {
-		a.env.Notef("note: the program names the variable %s, which may be a secret; only --env %[1]s records it in plans, and gives it to a Go or traced program", name)
+		a.env.Notef("note: the program names the variable %s, which may be a secret; only --env %[1]s masks it in reports, and gives it to a Go or traced program", name)
 	}
 	if p.Outside() != "" {
 		a.env.Invoked = subject.BinEnv + "=" + shell.Word(p.Path) + " " + a.env.Invoked
@@ -224,18 +224,18 @@ func (f *maelstromFlags) nameNodes(flags *pflag.FlagSet) error {
 	return errors.Join(flags.Set("nodes", strings.Join(all, ",")), flags.Set("node-count", strconv.Itoa(len(all))))
 }
 
-// variables are those of --env, as NAME=VALUE.
+// variables are those of --env, as program.Spec has them.
 func (f *maelstromFlags) variables() (env []string, err error) {
 	for _, entry := range f.env {
 		if err := program.CheckEnv(entry); err != nil {
 			return nil, in("--env", err)
 		}
-		if !strings.Contains(entry, "=") {
-			value, set := os.LookupEnv(entry)
-			if !set {
-				return nil, fmt.Errorf("--env %s: that variable is not set; write %[1]s=VALUE", entry)
-			}
-			entry += "=" + value
+		name, secret, err := secretVariable(strings.TrimPrefix(entry, "$"))
+		if err != nil {
+			return nil, err
+		}
+		if secret {
+			entry = program.Secret(name)
 		}
 		env = append(env, entry)
 	}

@@ -33,6 +33,7 @@ const (
 
 // stressFlags are what a user says about a stress run.
 type stressFlags struct {
+	env []string // as a replay passes them
 	gotest.Line
 	opt     stress.Options
 	run     string
@@ -160,7 +161,7 @@ func (f *stressFlags) add(cmd *cobra.Command) {
 	flags.BoolVar(&f.opt.FailFast, "failfast", false, "start no more seeds once a test is known to fail")
 	flags.IntVar(&f.opt.Count, "count", 1, "above 1, each seed runs a package's tests `N` times in one process")
 	flags.StringVar(&f.opt.Shuffle, "shuffle", "off", "run a package's tests in one process, in this `ORDER`: on (the seed's), or a number")
-	flags.StringArrayVar(&f.opt.Env, "env", nil, "pass the variable `NAME[=VALUE]` to the tests; can be repeated")
+	flags.StringArrayVar(&f.env, "env", nil, "pass the variable `NAME[=VALUE]` to the tests; can be repeated")
 	flags.StringArrayVar(&f.servers.With, "with", nil, "give each run a fresh `SERVER` on localhost: postgres, redis, or a URL with a user, port and database; can be repeated")
 	flags.StringArrayVar(&f.servers.Schema, "schema", nil, "load the SQL file or folder at `PATH` into each database of --with postgres; can be repeated")
 	flags.StringVar(&f.servers.Locale, "locale", "", "the locale of --with postgres: a `NAME` such as sv-SE, or C (default: "+stress.DefaultLocale+")")
@@ -243,7 +244,7 @@ func (f *stressFlags) check(changed func(string) bool) (err error) {
 	if err := f.checkPrints(changed); err != nil {
 		return err
 	}
-	if f.opt.Env, err = stress.ResolveEnv(f.opt.Env); err != nil {
+	if err := f.resolveEnv(); err != nil {
 		return err
 	}
 	if err := f.checkTier(f.opt.Tier); err != nil {

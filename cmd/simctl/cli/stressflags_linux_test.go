@@ -59,7 +59,7 @@ func TestSweepStressTakesTheFlagsOfGoTest(t *testing.T) {
 
 func TestSweepStressReplayNeedsNoEnvironment(t *testing.T) {
 	sweep.Only(t)
-	out, _ := stressWith(t, "GOFLAGS=-short STORE_KIND=disk", "./habits -tags slow -shuffle on --env STORE_KIND --seeds 1-12 --json -args -size=2")
+	out, _ := stressWith(t, "GOFLAGS=-short", "./habits -tags slow -shuffle on --env STORE_KIND=disk --seeds 1-12 --json -args -size=2")
 	m := regexp.MustCompile(`(?s)"hash": "(\w+)".*?"replay": "\S+ stress ([^"]+)"`).FindStringSubmatch(out)
 	if m == nil {
 		t.Fatalf("no failure in\n%s", out)

@@ -200,7 +200,7 @@ func (f *stressFlags) shaping() (args []string) {
 	for _, v := range f.servers.Schema {
 		args = append(args, "--schema", v)
 	}
-	for _, v := range f.opt.Env {
+	for _, v := range f.env {
 		args = append(args, "--env", v)
 	}
 	if len(f.Args) > 0 {

@@ -59,7 +59,7 @@ const healthTimeout = 30 * time.Second
 // settings are those of its container that apply to an incarnation.
 func (s Spec) settings(in Incarnation) container.Settings {
 	if s.Container == nil {
-		return container.Settings{}
+		return container.Settings{Secrets: s.Secrets}
 	}
 	return s.Container.Settings.Under(in.Rules)
 }

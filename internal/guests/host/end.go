@@ -115,6 +115,7 @@ func (n *node) crashed(end *process.End, printed []byte) {
 	before, headline, stack := splitCrash(string(printed))
 	n.logs.write(stderr, []byte(before))
 	n.logs.flush()
+	headline, stack = n.settings.Secrets.MaskString(headline), n.settings.Secrets.MaskString(stack)
 	exit := evidence.Exit{Program: n.spec.Name, Panic: headline}
 	n.machine.Ended = exit
 	switch why := trouble(end, headline, string(printed)); {

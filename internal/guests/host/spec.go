@@ -38,10 +38,11 @@ type Spec struct {
 	Disk     disk.Options
 	Patterns []Pattern
 	State    State
-	Unfit    error    // why the program does not compile with that; its first step then stops the run
-	MaxLog   int64    // see guest.Program
-	Diverted []string // its variables that send assertions elsewhere
-	Alone    *Alone   // nil: the world may have other nodes
+	Unfit    error             // why the program does not compile with that; its first step then stops the run
+	MaxLog   int64             // see guest.Program
+	Diverted []string          // its variables that send assertions elsewhere
+	Secrets  container.Secrets // of a program without a Container
+	Alone    *Alone            // nil: the world may have other nodes
 
 	Modules *modules.Tree // of a test binary; may be nil
 

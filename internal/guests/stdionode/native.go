@@ -29,7 +29,7 @@ func Trace(n stdio.Native) (stdio.Program, string, error) {
 		return nil, "", err
 	}
 	return func(args []string, open func(stdio.Terminal) stdio.Console) func() sim.Node {
-		spec := host.Spec{Name: path.Base(n.Path), Limit: stdio.Hang, Console: open, Disk: disk.Options{Files: n.Files}}
+		spec := host.Spec{Name: path.Base(n.Path), Limit: stdio.Hang, Console: open, Secrets: n.Secrets, Disk: disk.Options{Files: n.Files}}
 		if open == nil {
 			spec.MayReturn, spec.Expand = true, host.Expand
 		}

@@ -4,6 +4,7 @@ package stdionode
 
 import (
 	"distsim/internal/guests/build"
+	"distsim/internal/guests/container"
 	"distsim/internal/guests/host"
 	"distsim/internal/guests/process"
 	"distsim/internal/guests/stdio"
@@ -15,8 +16,8 @@ import (
 const interpreterBoot = 80_000
 
 // Adopt makes a Program of processes that are not guests. The digest identifies what they run.
-func Adopt(name, digest string, start func(args []string, seed uint64) stdio.Process) stdio.Program {
-	return program(name, digest, interpreterBoot, func(args []string, seed uint64) host.Process { return &adopted{Process: start(args, seed)} })
+func Adopt(name, digest string, secrets container.Secrets, start func(args []string, seed uint64) stdio.Process) stdio.Program {
+	return program(host.Spec{Name: name, Digest: digest, Boot: interpreterBoot, Secrets: secrets}, func(args []string, seed uint64) host.Process { return &adopted{Process: start(args, seed)} })
 }
 
 // Compile builds a guest, and returns a hash of the executable.
@@ -25,16 +26,16 @@ func Compile(s stdio.Source) (stdio.Program, string, error) {
 	if err != nil {
 		return nil, "", err
 	}
-	return program(s.Name, exe.Digest, 0, func(args []string, seed uint64) host.Process {
+	return program(host.Spec{Name: s.Name, Digest: exe.Digest, Secrets: s.Secrets}, func(args []string, seed uint64) host.Process {
 		return process.New(process.Command{Executable: exe.File, Emulator: exe.Emulator, Seed: seed, Limit: stdio.Hang, Args: append([]string{s.Name}, args...), Env: s.Env})
 	}), exe.Digest, nil
 }
 
-func program(name, digest string, boot uint64, start func(args []string, seed uint64) host.Process) stdio.Program {
+func program(s host.Spec, start func(args []string, seed uint64) host.Process) stdio.Program {
 	return func(args []string, open func(stdio.Terminal) stdio.Console) func() sim.Node {
 		processes := map[sim.NodeID]host.Process{}
 		return host.New(host.Spec{
-			Name: name, Digest: digest, Limit: stdio.Hang, Boot: boot,
+			Name: s.Name, Digest: s.Digest, Limit: stdio.Hang, Boot: s.Boot, Secrets: s.Secrets,
 			Start: func(in host.Incarnation) host.Process {
 				processes[in.ID] = start(args, in.Seed)
 				return processes[in.ID]

@@ -40,9 +40,9 @@ func BuildNative(t suite.NativeTarget) (suite.Binary, error) {
 	for _, dir := range t.Modules {
 		writable[dir] = true
 	}
-	options := container.Options{Hostname: "c1", Folders: []string{"/root", "/var/tmp"}, Settings: container.Settings{Layer: writable}}
-	spec := host.Spec{Name: t.Name, Limit: host.DefaultLimit(t.Race), Container: &options}
 	return func(p suite.Process) func() sim.Node {
+		options := container.Options{Hostname: "c1", Folders: []string{"/root", "/var/tmp"}, Settings: container.Settings{Layer: writable, Secrets: p.Secrets}}
+		spec := host.Spec{Name: t.Name, Limit: host.DefaultLimit(t.Race), Container: &options}
 		args := slices.Concat([]string{"-test.timeout=" + p.Timeout.String()}, p.Args)
 		return host.New(spec.Native(tree, args, p.Env))
 	}, nil

@@ -31,7 +31,7 @@ func node(exe *build.Executable, p suite.Process, limit time.Duration) func() si
 		limit = -1
 	}
 	return host.New(host.Spec{
-		Name: p.Name, Digest: exe.Digest, Limit: limit,
+		Name: p.Name, Digest: exe.Digest, Limit: limit, Secrets: p.Secrets,
 		Expand:  func(text string, _ host.Incarnation) string { return text },
 		Disk:    disk.Options{Dirs: p.Dirs},
 		Modules: &modules.Tree{Folders: p.Modules, Tested: p.Module},

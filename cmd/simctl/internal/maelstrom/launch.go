@@ -1,6 +1,7 @@
 package maelstrom
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"slices"
@@ -29,7 +30,7 @@ func SpecOf(v scenarios.Values) (s program.Spec, err error) {
 			return s, &engine.ParamError{Scenario: Name, Name: p.Name, Text: p.Text, Want: "a JSON array of strings"}
 		}
 	}
-	return s, s.Check()
+	return s, cmp.Or(s.Check(), s.CheckSecrets())
 }
 
 // Record returns the parameters that stand for a program.

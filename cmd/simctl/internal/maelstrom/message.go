@@ -13,6 +13,7 @@ import (
 	"sync"
 	"unicode"
 
+	"distsim/internal/guests/container"
 	"distsim/sim"
 )
 
@@ -121,6 +122,8 @@ type message struct {
 	remark    string // for people only
 	response  bool   // it has in_reply_to
 	depth     int    // the length of the chain of messages that have caused it, each at once; 0: a client or a timer has
+
+	secrets container.Secrets // that its summary hides
 }
 
 // TypeName implements sim.Named.
@@ -138,7 +141,7 @@ func (m *message) Summary() string {
 	body := m.fields()
 	for _, key := range slices.Sorted(maps.Keys(body)) {
 		if key != "msg_id" && key != "in_reply_to" && (key != "type" || m.kind != m.TypeName()) {
-			parts = append(parts, brief(key)+"="+brief(string(body[key])))
+			parts = append(parts, brief(m.secrets.MaskString(key))+"="+brief(string(m.secrets.Mask(body[key]))))
 		}
 	}
 	return strings.TrimSpace(strings.Join(append(parts, m.remark), " "))
@@ -147,6 +150,22 @@ func (m *message) Summary() string {
 func (m *message) fields() fields {
 	body, _ := split(m.body) // parseLine has checked it
 	return body
+}
+
+// maskTexts hides the secrets in the strings of a response to a client, since histories quote those. Only programs need
+// the real values.
+func (m *message) maskTexts(secrets container.Secrets) {
+	if len(secrets) == 0 || secrets.Blank(m.body) == nil {
+		return
+	}
+	long := slices.DeleteFunc(slices.Clone(secrets), func(s container.Secret) bool { return s.IsWord }) // those may be words of a workload
+	body := m.fields()
+	for key, value := range body {
+		if key != "type" && value[0] == '"' {
+			body[key] = encode(long.MaskString(unquote(value)))
+		}
+	}
+	m.body = encode(body)
 }
 
 // line is the message as a program reads it.
@@ -181,6 +200,7 @@ func parseLine(line []byte) (*message, error) {
 // send numbers a message and sends it.
 func (c *cluster) send(env *sim.Env, to sim.NodeID, m *message) {
 	c.messages++
+	m.secrets = c.secrets
 	if m.id = c.messages; (to.IsServer() || isService(to)) && (env.ID().IsServer() || isService(env.ID())) {
 		c.betweenNodes++
 	}

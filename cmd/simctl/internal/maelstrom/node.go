@@ -81,7 +81,7 @@ func (n *node) Receive(from sim.NodeID, m sim.Message) bool {
 	case setupDue:
 		hint := "does it read its input, and print and flush one line for each message?"
 		if len(n.partial) > 0 {
-			hint = "its output ends without a newline: " + brief(string(n.partial))
+			hint = "its output ends without a newline: " + n.quote(n.partial)
 		}
 		if where := n.cluster.loops.busy[n.Proc().ID()]; where != "" {
 			n.fail(hangProperty, "did not answer %s within %v, and a thread %s", n.setup[0]["type"], setupTimeout, where)
@@ -109,7 +109,7 @@ func (n *node) Output(data []byte) {
 			line = n.partial
 		}
 		if len(line) > longestLine {
-			n.fail(protocolProperty, "printed a line of more than %d MiB, which begins %s", longestLine>>20, brief(string(line[:200])))
+			n.fail(protocolProperty, "printed a line of more than %d MiB, which begins %s", longestLine>>20, n.quote(line[:4096]))
 		} else if complete {
 			n.route(line)
 			n.partial = n.partial[:0]
@@ -122,13 +122,17 @@ func (n *node) route(line []byte) {
 	c := n.cluster
 	m, err := parseLine(line)
 	if err != nil {
-		n.fail(protocolProperty, "printed a line that %v: %s", err, cmp.Or(brief(string(bytes.TrimSpace(line))), "it is empty"))
+		n.fail(protocolProperty, "printed a line that %v: %s", err, cmp.Or(n.quote(bytes.TrimSpace(line)), "it is empty"))
 		return
 	}
 	if n.cause != nil && n.causeAt == c.world.Now() {
 		m.depth = n.cause.depth + 1
 	}
-	switch to := c.address[m.dest]; {
+	to := c.address[m.dest]
+	if !to.IsServer() && !isService(to) {
+		m.maskTexts(c.secrets)
+	}
+	switch {
 	case c.address[m.src] == 0:
 		n.fail(protocolProperty, "sent a message whose src is %q; want its own name, from init", brief(m.src))
 	case !n.admit(to, m):
@@ -147,7 +151,7 @@ func (n *node) setupAnswered(m *message) {
 		return
 	}
 	if request := n.setup[0]["type"].(string); m.kind != request+"_ok" || id != n.sent {
-		n.fail(protocolProperty, `answered %s with %s; want {"type":"%[1]s_ok","in_reply_to":%[3]d}`, request, brief(string(m.body)), n.sent)
+		n.fail(protocolProperty, `answered %s with %s; want {"type":"%[1]s_ok","in_reply_to":%[3]d}`, request, n.quote(m.body), n.sent)
 		return
 	}
 	if m.kind == "topology_ok" { // init has no schema
@@ -164,7 +168,10 @@ func (n *node) setupAnswered(m *message) {
 	n.cluster.ready[n.Proc().ID()] = true
 }
 
+// quote masks the program's output before it shortens it, or the beginning of a secret would remain.
+func (n *node) quote(output []byte) string { return brief(string(n.cluster.secrets.Mask(output))) }
+
 func (n *node) fail(property, format string, args ...any) {
 	n.failed = true
-	n.Fail(property, n.name+" "+fmt.Sprintf(format, args...))
+	n.Fail(property, n.name+" "+n.cluster.secrets.MaskString(fmt.Sprintf(format, args...)))
 }

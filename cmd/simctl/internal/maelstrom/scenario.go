@@ -13,6 +13,7 @@ import (
 	"distsim/checker/txn"
 	"distsim/faults"
 	"distsim/internal/doubt"
+	"distsim/internal/guests/container"
 	"distsim/internal/hunt/engine"
 	"distsim/internal/kernel/names"
 	"distsim/scenarios"
@@ -104,7 +105,7 @@ func Params() []scenarios.Param {
 		text("args", "", "its arguments, as a JSON array"),
 		{Name: "lockstep", Kind: scenarios.Bool, Default: "false", Keep: true, Help: "the program speaks the lockstep protocol itself"},
 		{Name: "native", Kind: scenarios.Bool, Default: "false", Keep: true, Help: "trace the program, even if its language has a preamble"},
-		text("env", "", "its variables, as a JSON array of NAME=VALUE"),
+		text("env", "", "its variables, as a JSON array of NAME=VALUE, or $NAME for a secret"),
 		text("dir", "", "its working directory"),
 		text("interpreter", "", "that of a script, with its options, as a JSON array"),
 		text("build", "", "of a Go program, as a JSON array of -tags=LIST and -X=NAME=VALUE"),
@@ -233,6 +234,7 @@ type cluster struct {
 	messages     int64 // so far; it numbers them
 	betweenNodes int64 // those of them that involve no client
 	loops        loops
+	secrets      container.Secrets
 	malformed    *malformedResponse // the first
 }
 
@@ -240,6 +242,7 @@ func build(b *scenarios.Build) {
 	c := &cluster{options: validOptions(b.Values), world: b.World, address: map[string]sim.NodeID{}, ready: map[sim.NodeID]bool{}, retried: map[string]bool{}}
 	c.workload, c.loops = workloads[c.Choice("workload")](c), newLoops()
 	p, _ := c.open() // Validate has opened it
+	c.secrets = p.Masked
 	node := p.Node(c.args, c.console)
 	var remote []sim.NodeID
 	for range c.nodes {

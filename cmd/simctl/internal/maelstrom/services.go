@@ -44,7 +44,7 @@ func (s *service) Step(env *sim.Env, _ sim.NodeID, received sim.Message) {
 	reply := compose(s.name, m.src, response)
 	reply.depth = m.depth + 1
 	if key, t := canonical(request["key"]), &s.replicas[0]; s.name == "seq-kv" && t.read(key, s.seen[m.src]) != t.read(key, t.state) {
-		reply.remark = "[stale; the latest value is " + brief(t.read(key, t.state)) + "]"
+		reply.remark = "[stale; the latest value is " + brief(s.cluster.secrets.MaskString(t.read(key, t.state))) + "]"
 	}
 	s.cluster.send(env, s.cluster.address[m.src], reply)
 }

@@ -117,7 +117,7 @@ func (p *Package) runNatively(ctx context.Context, a Attempt, names []string, ti
 		if problem, ok := strings.CutPrefix(lines[0], isolator+": "); ok {
 			return nativeRun{}, fmt.Errorf("cannot run %s with go test: %s", a.Test.Name, problem)
 		}
-		return nativeRun{cmd.ProcessState.Success(), resultsIn(lines), lines}, nil
+		return nativeRun{cmd.ProcessState.Success(), resultsIn(lines), strings.Split(p.Secrets.MaskString(strings.Join(lines, "\n")), "\n")}, nil
 	}))
 	return once.(func() (nativeRun, error))()
 }

@@ -7,6 +7,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"distsim/internal/guests/container"
 )
 
 // Options shape all runs of a package. They mean what the flags of go test do.
@@ -14,12 +16,13 @@ type Options struct {
 	Timeout               time.Duration // of a run, in virtual time; 0: DefaultTimeout
 	Race, Short, FailFast bool
 	Tags, Skip            string
-	Count                 int      // 0: once
-	Shuffle               string   // "" or off, on for each seed's own order, or a number
-	Leaks                 string   // "": LeaksOn, but a lab only gets notes
-	Tier                  string   // "": TierAuto
-	Env                   []string // NAME=VALUE
-	Args                  []string // for the test binary
+	Count                 int               // 0: once
+	Shuffle               string            // "" or off, on for each seed's own order, or a number
+	Leaks                 string            // "": LeaksOn, but a lab only gets notes
+	Tier                  string            // "": TierAuto
+	Env                   []string          // NAME=VALUE
+	Secrets               container.Secrets // among those values
+	Args                  []string          // for the test binary
 	Servers               []Server
 	Server                string   // the type to watch, as TYPE or TYPE:FIELD; "": the Raft of a lab
 	Unpaced               bool     // the clerks and RPCs of a lab run as fast as they can

@@ -56,7 +56,7 @@ func (e *Env) Maelstrom(params scenarios.Values) *Subject {
 	s.Label, s.Title, s.Name = v["workload"], v["workload"]+", "+file, v["workload"]+"-"+strings.TrimSuffix(file, filepath.Ext(file))
 	if !strings.HasPrefix(v["runtime"], "Go ") && v["native"] != "true" {
 		s.Unrecorded = "The program also sees your files, and the variables that the plan does not have. If one of those selects its behaviour,\n" +
-			"set it again; 'maelstrom test --env NAME' records it.\n"
+			"set it again; 'maelstrom test --env NAME=VALUE' records it.\n"
 	}
 	return s
 }

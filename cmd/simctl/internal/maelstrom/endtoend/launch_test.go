@@ -29,7 +29,7 @@ func newFolder(t *testing.T) folder {
 func (f folder) write(name, content string) { write(f.T, filepath.Join(f.dir, name), content) }
 
 // expect runs simctl in the folder. Words of the form NAME=VALUE may precede the arguments.
-func (f folder) expect(line string, status int, want ...string) {
+func (f folder) expect(line string, status int, want ...string) (output string) {
 	f.Helper()
 	words := strings.Fields(line)
 	n := 0
@@ -42,9 +42,10 @@ func (f folder) expect(line string, status int, want ...string) {
 	for _, text := range append(want, "") {
 		if cmd.ProcessState.ExitCode() != status || !strings.Contains(string(out), text) {
 			f.Errorf("%s: %v, want status %d and %q:\n%s", line, cmd.ProcessState, status, text, out)
-			return
+			break
 		}
 	}
+	return string(out)
 }
 
 const (
@@ -62,14 +63,57 @@ func TestNodesGetTheirNames(t *testing.T) {
 	f.expect(testEcho+"--bin app/server.py --nodes n1,c7", 2, "--nodes n1,c7: want different names")
 }
 
+// leaky logs its secrets, sends them to itself, and answers with an error that quotes them. It exits if they do not arrive.
+const leaky = `import json, os, sys
+keys = os.environ["KEYS"].split(",") + [os.environ["API_TOKEN"]]
+def send(dest, **body): print(json.dumps({"src": "n0", "dest": dest, "body": body}), flush=True)
+for line in sys.stdin:
+    m = json.loads(line)
+    body = m["body"]
+    print("using", *keys, file=sys.stderr, flush=True)
+    if body["type"] == "init":
+        send(m["src"], type="init_ok", in_reply_to=body["msg_id"])
+    elif body["type"] == "echo":
+        send("n0", type="login", keys=keys, client=m["src"], request=body["msg_id"])
+    else:
+        assert body["keys"] == keys and all(key.startswith("hun" + "ter") for key in keys)
+        send(body["client"], type="echo_ok", in_reply_to=body["request"], echo=keys[1])
+`
+
+func TestSecretsStayOutOfAllOutputs(t *testing.T) {
+	f := newFolder(t)
+	f.write("app/leaky.py", leaky)
+	f.write("app/run.sh", "python3 app/leaky.py\n")
+	const keys, replay = "KEYS=hunter1a,hunter2b ", "replay failures/echo-leaky-1.yaml"
+	outputs := []string{
+		f.expect(keys+oneEcho+"--bin app/run.sh --env KEYS --env API_TOKEN=hunter3c --log-stderr --junit failures/junit.xml", 1, "echoed", "using <KEYS> <KEYS> <API_TOKEN>"),
+		f.expect(keys+"API_TOKEN=hunter3c "+replay+" --trace --html failures/page.html", 0, "Exact replay", `keys=["<KEYS>"`),
+		f.expect(keys+"API_TOKEN=hunter3c "+replay+" --json", 0),
+		f.expect(keys+replay, 2, "the value of API_TOKEN"),
+	}
+	files, _ := filepath.Glob(f.dir + "/failures/*")
+	for _, name := range files {
+		text, err := os.ReadFile(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		outputs = append(outputs, string(text))
+	}
+	for _, text := range outputs {
+		if i := strings.Index(text, "hunter"); i >= 0 {
+			t.Errorf("an output has a secret: %.200s", text[max(i-100, 0):])
+		}
+	}
+}
+
 func TestVariablesAreInThePlan(t *testing.T) {
 	f := newFolder(t)
-	f.expect("QUIRK=private "+oneEcho+"--bin app/server.py -- hello", 1, "only --env QUIRK records it")
+	f.expect("QUIRK=private "+oneEcho+"--bin app/server.py -- hello", 1, "only --env QUIRK masks it")
 	if plan, err := os.ReadFile(f.dir + "/failures/echo-server-1.yaml"); err != nil || strings.Contains(string(plan), "private") {
 		t.Errorf("want a plan without the value of the shell, got %v:\n%s", err, plan)
 	}
 	f.dir = newFolder(t).dir
-	f.expect("QUIRK=hello UNRELATED=private "+oneEcho+"--bin app/server.py --env GIVEN=1 --env QUIRK", 1, "GIVEN=1 QUIRK=hello")
+	f.expect("UNRELATED=private "+oneEcho+"--bin app/server.py --env GIVEN=1 --env QUIRK=hello", 1, "GIVEN=1 QUIRK=hello")
 	f.expect(replay, 0, "Exact replay")
 	if plan, _ := os.ReadFile(f.dir + "/failures/echo-server-1.yaml"); strings.Contains(string(plan), "UNRELATED") {
 		t.Errorf("the plan has a variable that the program does not name:\n%s", plan)
@@ -77,7 +121,7 @@ func TestVariablesAreInThePlan(t *testing.T) {
 	f.write("app/hidden.py", "import os, runpy\nos.environ['QU' 'IRK'] = os.environ.get('MO' 'DE', '')\nrunpy.run_path('app/server.py')\n")
 	f.expect("MODE=hello "+oneEcho+"--bin app/hidden.py", 1, "echoed")
 	f.expect("replay failures/echo-hidden-1.yaml", 1, "MISMATCH", "--env NAME")
-	for prefix, flag := range map[string]string{"": " --env MODE", "MODE=hello ": ""} { // the shell has the same value
+	for prefix, flag := range map[string]string{"": " --env MODE=hello", "MODE=hello ": ""} { // the shell has the same value
 		f.write("app/run.sh", prefix+"python3 app/hidden.py\n")
 		f.expect("MODE=hello "+oneEcho+"--bin app/run.sh"+flag, 1, "MODE=hello python3")
 	}

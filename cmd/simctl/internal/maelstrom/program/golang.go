@@ -29,7 +29,7 @@ func (s Spec) openGo(path string) (*Program, error) {
 		dir, pkg = filepath.Dir(path), filepath.Base(path)
 	}
 	tags, linkFlags := goFlags(s.Build)
-	node, digest, err := stdionode.Compile(stdio.Source{Name: filepath.Base(absolute(path)), Dir: absolute(dir), Package: pkg, Tags: tags, LinkFlags: linkFlags, Env: apply(nil, s.Env)})
+	node, digest, err := stdionode.Compile(stdio.Source{Name: filepath.Base(absolute(path)), Dir: absolute(dir), Package: pkg, Tags: tags, LinkFlags: linkFlags, Env: apply(nil, s.Env), Secrets: s.Secrets()})
 	if errors.Is(err, errors.ErrUnsupported) && path != s.Path && filepath.Ext(s.Path) != ".go" { // an executable, as with cgo
 		err = needsTracer{err}
 	}

@@ -18,14 +18,14 @@ type Spec struct {
 	Path        string
 	Lockstep    bool     // it is any executable that takes turns by itself
 	Native      bool     // it runs under the tracer
-	Env         []string // NAME=VALUE, or NAME for a variable that is not inherited
+	Env         []string // NAME=VALUE, $NAME for a secret of this process, or NAME for a variable that is not inherited
 	Dir         string   // its working directory; "": that of this process
 	Interpreter []string // of a script, with its options; nil: the script's first line decides
 	Build       []string // of a Go program: -tags=LIST and -X=NAME=VALUE
 }
 
 var (
-	variable     = lazyregexp.New(`^[A-Za-z_][\w.]*(=[^\x00]*)?$`)
+	variable     = lazyregexp.New(`^([A-Za-z_][\w.]*(=[^\x00]*)?|\$[A-Za-z_][\w.]*)$`)
 	buildSetting = lazyregexp.New(`^(-tags=[\w.,]+|-X=[\w./%~-]+=[^\x00]*)$`)
 
 	// loaderVariable matches the variables that make a process load other code; plainVariable has the exceptions.
@@ -104,7 +104,7 @@ func outside(path string) string {
 }
 
 func nameOf(entry string) string {
-	name, _, _ := strings.Cut(entry, "=")
+	name, _, _ := strings.Cut(strings.TrimPrefix(entry, secretMark), "=")
 	return name
 }
 
@@ -113,7 +113,7 @@ func apply(env, changes []string) []string {
 	env = slices.Clone(env)
 	for _, change := range changes {
 		env = slices.DeleteFunc(env, func(entry string) bool { return nameOf(entry) == nameOf(change) })
-		if strings.Contains(change, "=") {
+		if change = revealed(change); strings.Contains(change, "=") {
 			env = append(env, change)
 		}
 	}

@@ -39,7 +39,7 @@ func (s Spec) openTraced() (*Program, error) {
 	if err != nil {
 		return nil, err
 	}
-	n := stdio.Native{Path: absolute(s.Path), Interpreter: s.Interpreter, Env: apply(nil, s.Env), Dir: s.Dir}
+	n := stdio.Native{Path: absolute(s.Path), Interpreter: s.Interpreter, Env: apply(nil, s.Env), Secrets: s.Secrets(), Dir: s.Dir}
 	if len(n.Interpreter) == 0 && !strings.HasPrefix(string(head), "#!") {
 		n.Interpreter = interpreters[filepath.Ext(s.Path)]
 	}

@@ -93,7 +93,7 @@ func unwrap(s Spec, text string, args []string) (Spec, []string, error) {
 	parts := strings.Split(string((&spool{file: out}).take()), "\x00")
 	var n int
 	if _, noReport := fmt.Sscan(parts[min(1, len(parts)-1)], &n); noReport != nil || len(parts) < 3+n {
-		err = errors.New(strings.TrimSuffix(fmt.Sprintf("the script ended (%v) before its last command: %s", cmd.ProcessState, bytes.TrimSpace(log.Bytes())), ": "))
+		err = errors.New(strings.TrimSuffix(fmt.Sprintf("the script ended (%v) before its last command: %s", cmd.ProcessState, s.Secrets().Mask(bytes.TrimSpace(log.Bytes()))), ": "))
 		if cmd.ProcessState.Success() { // it may have read its input to the end
 			err = needsTracer{err}
 		}
@@ -101,10 +101,15 @@ func unwrap(s Spec, text string, args []string) (Spec, []string, error) {
 	}
 	words, given := parts[2:2+n], args
 	inner, args, err := started(parts[0], words, parts[2+n:len(parts)-1], func(entry string) bool {
-		return slices.Contains(s.Env, entry) || assigns(text, entry)
+		return slices.Contains(apply(nil, s.Env), entry) || assigns(text, entry)
 	})
+	inner.Env = s.hide(inner.Env)
+	if _, traces := errors.AsType[needsTracer](err); traces {
+		err = needsTracer{errors.New(s.Secrets().MaskString(err.Error()))}
+	}
 	if name := passedOn(slices.Concat(inner.Env, words), os.Environ(), strings.Join(slices.Concat([]string{text}, s.Env, given), "\n")); err == nil && name != "" {
-		err = fmt.Errorf("the script passes on the value of $%s, which plans and reports would show; if it is no secret, add --env %[1]s", name)
+		err = fmt.Errorf("the script passes on the value of $%s, which plans and reports would show; "+
+			"let the program read that variable, with --env %[1]s; if it is no secret, add --env %[1]s=VALUE", name)
 	}
 	return inner, args, err
 }
