@@ -313,7 +313,7 @@ func TestOutagesAreShortIfACallerRetriesWithoutAPause(t *testing.T) {
 
 func TestALimitEndsABatchBetweenCellsWithItsChecks(t *testing.T) {
 	stopAfter := func(cells int) matrix.Control {
-		stop := func() bool {
+		stop := func(uint64) bool {
 			cells--
 			return cells <= 0
 		}
