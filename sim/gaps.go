@@ -18,6 +18,35 @@ func (w *World) endGap(served NodeID) {
 	g.From, g.Begun = int64(w.now), true
 }
 
+// noteOutcome must come just before an operation of a client ends. The index is that in the history.
+func (w *World) noteOutcome(client NodeID, index int, succeeded bool) {
+	switch g := &w.startup.Gap; {
+	case succeeded:
+		w.endGap(client)
+		delete(g.Failed, uint32(client))
+		if w.sender.IsServer() {
+			g.Server = uint32(w.sender)
+		}
+	case g.Failed != nil:
+		g.Failed[uint32(client)] = index
+	}
+}
+
+// noteSearch notes that a client sends a message to a server, if it has no open operation and its last one has failed.
+// The messages of a guest do not count, since its operating system sends some by itself.
+func (w *World) noteSearch(m *machine) {
+	g := &w.startup.Gap
+	index, failed := g.Failed[uint32(m.id)]
+	if !failed || m.open > 0 || m.log != nil || m.survivor != nil {
+		return
+	}
+	s, known := g.Searches[index]
+	if s.Last = int64(w.now); !known {
+		s.First = s.Last
+	}
+	g.Searches[index] = s
+}
+
 // suspendGaps has the watch measure the run so far, and then miss what follows until resume is called.
 func (w *World) suspendGaps() (resume func()) {
 	g, watch := &w.startup.Gap, w.startup.Gap.Watch

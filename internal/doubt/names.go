@@ -104,7 +104,7 @@ var Kinds = []Kind{
 	{SkippedRuns, Inconclusive, Absence, "the test skips every run"},
 	{Undecided, Inconclusive, Seen, "a checker cannot decide a history that points to a bug"},
 	{OtherCause, Inconclusive, Certain, "seeds fail with a known cause, although the plan of that cause passes"},
-	{UnfinishedOutage, Inconclusive, Share, "with `MaxOutage` or `Vary`, the clients give up or the run ends in an outage that is longer than all those that a success ends"},
+	{UnfinishedOutage, Inconclusive, Share, "with `MaxOutage` or `Vary`, the clients give up or the run ends in an outage that is longer than all those that a success ends; with `Vary`, also if the service resumes only when a fault heals"},
 	{UnjudgedOutage, Inconclusive, Seen, "a client waits for longer than `MaxOutage` during a fault that the test has chosen, but that does not count as an outage"},
 	{StarvedClient, Inconclusive, Seen, "one client waits for twice as long as `MaxOutage` while others are served"},
 	{UntestedRegion, Inconclusive, Absence, "with `MaxOutage`, no run shows that the service works while some region is out"},

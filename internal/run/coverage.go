@@ -133,6 +133,7 @@ func (t *attempt) coverage(h []history.Op) *Coverage {
 		c.Service = outage.ServiceOf(h, t.outages.Longest, t.plan.Seed)
 		if t.system.Service.isDemanded() && t.complete {
 			c.Service.Served, c.Service.Unfinished, c.Service.UnfinishedSeed = t.outages.Served, t.outages.Unfinished, t.plan.Seed
+			c.Service.Failover, c.Service.NoFailover = t.outages.Failover, t.outages.NoFailover
 		}
 	}
 	c.Overlapped = overlapped(h)

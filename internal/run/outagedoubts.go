@@ -34,7 +34,7 @@ func (t *attempt) doubtsOfOutages(r *Result) (all doubt.List) {
 		}
 	}
 	add(doubt.UnjudgedOutage, x.OneOfTwo, "say in Config.Live whether the service needs one server or both",
-		"a client waited for longer than MaxOutage while it could reach one of the two servers, but one of two is no majority, so that was no outage")
+		"a client waited for longer than MaxOutage while one of the two servers was out; that was not counted as an outage, since the service may need both")
 	const impaired = "a client waited for longer than MaxOutage while a node or a link was slow, faulty or partly cut, which does not count as an outage"
 	if t.isScripted() || t.system.Own && !slices.ContainsFunc([]faults.Kind{"crash", "pause", "isolate", "partition"}, t.model.Allows) {
 		add(doubt.UnjudgedOutage, x.Impaired, "let the service route around that fault, or test with a crash or a partition", impaired)
@@ -83,10 +83,25 @@ func (t *attempt) doubtsOfRegions() (all doubt.List) {
 
 // unfinishedOutage is the doubt about runs whose longest outage has no known end.
 func (c *Coverage) unfinishedOutage() (_ doubt.Doubt, found bool) {
-	if c.Service == nil || c.Service.Unfinished <= c.Service.Served || c.Accepted.Has(doubt.NeverServedAgain) {
+	if c.Service == nil || c.Accepted.Has(doubt.NeverServedAgain) {
 		return doubt.Doubt{}, false
+	}
+	if c.Service.Unfinished <= c.Service.Served {
+		return missingFailover(c.Service)
 	}
 	d := doubt.New(doubt.UnfinishedOutage, "let each client retry until it succeeds, and do not set Config.Quiet below the longest outage",
 		"the clients gave up, or the run ended, before an outage was over, so its length is not known")
 	return d.With(" (after %v in seed %d; no outage that a success ended was as long)", outage.Rounded(c.Service.Unfinished), c.Service.UnfinishedSeed), true
+}
+
+// missingFailover is the doubt about an experiment that has measured the length of its faults, and not that of a failover.
+// A fault may end just before a slow failover would, and a reply may be on its way when one begins. So the outage that no
+// success has ended must be much longer than the others.
+func missingFailover(s *outage.Service) (_ doubt.Doubt, found bool) {
+	if s.NoFailover <= max(s.Served, 2*s.Failover) {
+		return doubt.Doubt{}, false
+	}
+	d := doubt.New(doubt.UnfinishedOutage, "check that another server takes over and that the clients find it, or let the fault last longer",
+		"the service did not resume while a server was out, although enough others were healthy, so the time of a failover is not known")
+	return d.With(" (no success for %v in seed %d)", outage.Rounded(s.Longest.Length), s.Seed), true
 }

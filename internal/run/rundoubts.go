@@ -81,7 +81,7 @@ func (t *attempt) unexercised(r *Result) (all doubt.List) {
 	w, state := t.world, t.world.Internals().State()
 	machines := w.Internals().Guests()
 	isChecked := len(r.Properties) > 0 || t.setup.Judge != nil || t.setup.Check != nil || t.monitor.watch.ClientAsserts || len(machines) > 0
-	if len(r.Operations) > 0 && !isChecked {
+	if len(r.Operations) > 0 && !isChecked && !t.system.Service.Experiment { // which reads the history itself
 		all.Add(doubt.New(doubt.NoChecker, "set Config.Judge, for example to simtest.Linearizable(…)", "clients record operations, but no checker reads them"))
 	}
 	if t.complete && t.system.NoDeadline && !t.withoutClients() && r.Unfinished {

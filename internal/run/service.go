@@ -35,13 +35,18 @@ func (t *attempt) watchService() error {
 	if !s.Measure {
 		return nil
 	}
-	needs := outage.Needs{Groups: faults.AnyOf(t.world.ServerCount()/2 + 1), Regions: t.losableRegions()}
+	needs := outage.Needs{Groups: t.neededServers(), Regions: t.losableRegions(), Experiment: s.Experiment}
 	needs.Guessed, needs.Scripted, needs.Protected = t.system.Progress == nil, t.isScripted(), t.system.Model.Protected
-	if !needs.Guessed {
-		needs.Groups = t.coreGroups()
-	}
 	t.outages = outage.Start(t.world, needs, s.MaxOutage)
 	return nil
+}
+
+// neededServers are enough for service.
+func (t *attempt) neededServers() []faults.Group {
+	if t.system.Progress == nil {
+		return faults.AnyOf(t.world.ServerCount()/2 + 1)
+	}
+	return t.coreGroups()
 }
 
 // losableRegions are those that the service is to do without: they have some of the servers, and no protected one.
@@ -79,8 +84,9 @@ func (t *attempt) losses() []faults.Entry {
 	return nil
 }
 
-// draftLosses is one of two kinds of plans. In the first, up to three servers or regions are lost in turn, the last for the
+// draftLosses is one of three kinds of plans. In the first, up to three servers or regions are lost in turn, the last for the
 // rest of the fault phase. In the second, no service is possible for a long time, so that backoffs and queues can grow.
+// The third is a succession.
 // The first such seeds crash each region, and then isolate each.
 func (t *attempt) draftLosses(d *lossDice) (list []faults.Entry) {
 	s, servers := t.system, t.world.Servers()
@@ -93,6 +99,13 @@ func (t *attempt) draftLosses(d *lossDice) (list []faults.Entry) {
 	if names, turn := t.losableRegions(), int(min(t.plan.Seed/lossEvery, 1<<20)); turn < 2*len(names) && d.draws == 1 {
 		target := faults.InRegion(names[turn%len(names)]).Resolved(t.world)
 		return []faults.Entry{{Fault: []faults.Fault{faults.Crash{Target: target}, faults.Isolate{Target: target, Clients: true}}[turn/len(names)], At: at, For: rest}}
+	}
+	spare := len(servers)
+	for _, g := range t.neededServers() {
+		spare -= g.Well
+	}
+	if spare > 1 && t.plan.Seed/lossEvery%successionEvery == 0 {
+		return t.draftSuccession(d, faults.Entry{At: at, For: rest}, spare)
 	}
 	if d.below(3) == 0 {
 		all := faults.On(servers...)
@@ -112,6 +125,32 @@ func (t *attempt) draftLosses(d *lossDice) (list []faults.Entry) {
 			e.For = d.around(longest)
 		}
 		list, at = append(list, e), at+sim.Time(e.For+d.around(longest/8))
+	}
+	return list
+}
+
+// successionEvery is how many seeds with long faults there are for each succession, if the service can spare two servers.
+const successionEvery = 3
+
+// draftSuccession takes down the server that serves, then its successor, and so on, until as many are out as the service can
+// spare. Some drafts name their servers instead, since a fault model with protected servers allows no others.
+func (t *attempt) draftSuccession(d *lossDice, e faults.Entry, spare int) (list []faults.Entry) {
+	s, rest := t.system, t.world.Servers()
+	failover := cmp.Or(s.Service.MaxOutage, s.Chaos/4) / time.Duration(1+d.below(4))
+	if e.For > 0 {
+		failover = min(failover, e.For/time.Duration(2*spare))
+	}
+	kind, named := d.below(3), d.below(4) == 0
+	for range spare {
+		target := faults.Aim(faults.Leader).OrServing()
+		if named {
+			i := d.below(len(rest))
+			target = faults.On(rest[i])
+			rest = slices.Delete(rest, i, i+1)
+		}
+		e.Fault = []faults.Fault{faults.Crash{Target: target}, faults.Isolate{Target: target, Clients: true}, faults.Pause{Target: target}}[kind]
+		list = append(list, e)
+		e.At += sim.Time(d.around(failover))
 	}
 	return list
 }

@@ -13,9 +13,10 @@ type Needs struct {
 	Groups  []faults.Group // so many of each, as for the liveness check
 	Regions []string       // or all servers outside one of these
 
-	Guessed   bool         // Groups is a majority only because the test does not say what it needs
-	Scripted  bool         // the test lists its faults
-	Protected []sim.NodeID // the service cannot do without these
+	Experiment bool         // the test is there to measure its outages
+	Guessed    bool         // Groups is a majority only because the test does not say what it needs
+	Scripted   bool         // the test lists its faults
+	Protected  []sim.NodeID // the service cannot do without these
 }
 
 // Since is from when on an outage of a service that needs all its nodes counts, or sim.Never while some fault is in force.

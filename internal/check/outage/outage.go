@@ -1,8 +1,8 @@
 // Package outage defines an outage, finds the longest one of a run, and checks a bound on it.
 //
 // An outage is a stretch of time in which the faults allow service and do not change, a client asks, and no operation
-// succeeds. A client asks while it has an open operation, and between two that do not succeed. The start of a run,
-// before its first success and its first fault, is no outage.
+// succeeds. A client asks while it has an open operation, between two that do not succeed, and while it keeps sending to
+// servers after one that has not succeeded. The start of a run, before its first success and its first fault, is no outage.
 //
 // The faults allow service if enough servers are healthy and connected, and all others are down, paused or cut off from
 // them in both directions. A client counts if it is healthy, and connected to each of those servers. Wrong clocks, a long
@@ -21,6 +21,7 @@ import (
 
 	"distsim/internal/evidence"
 	"distsim/internal/kernel"
+	"distsim/internal/kernel/startup"
 	"distsim/internal/text/english"
 	"distsim/internal/text/phrase"
 	"distsim/sim"
@@ -52,6 +53,10 @@ type Watch struct {
 	Served     time.Duration // the longest that a success has ended
 	Unfinished time.Duration // the longest in which a client has given up, or that no success has followed
 
+	// Only an experiment has these. They are the longest while some server is out.
+	Failover   time.Duration // that a success has ended
+	NoFailover time.Duration // that none has ended
+
 	// Only a watch with a bound has these.
 	OneOfTwo, Impaired, Starved LeftOut
 	Survived                    []string // the regions of Needs without which an operation has begun and succeeded
@@ -74,7 +79,9 @@ type Watch struct {
 // Start watches a world from now on. A bound of 0 is none.
 func Start(w *sim.World, needs Needs, bound time.Duration) *Watch {
 	x := &Watch{world: w, needs: needs, bound: bound, survival: -1}
-	w.Internals().State().Gap.Watch = func(served uint32) { x.measure(sim.NodeID(served)) }
+	gap := &w.Internals().State().Gap
+	gap.Watch = func(served uint32) { x.measure(sim.NodeID(served)) }
+	gap.Failed, gap.Searches = map[uint32]int{}, map[int]startup.Sendings{}
 	if bound > 0 {
 		x.fairness.served = map[int]time.Duration{}
 		w.AddInvariant(x)
@@ -92,6 +99,7 @@ func (x *Watch) Finish() {
 		x.Unfinished = max(x.Unfinished, x.unserved.length())
 	}
 	if x.violation != nil {
+		x.OneOfTwo, x.Impaired, x.Starved = LeftOut{}, LeftOut{}, LeftOut{} // they may be the very wait that has counted
 		x.world.Report(*x.violation)
 	}
 }
@@ -126,21 +134,35 @@ func (x *Watch) measure(served sim.NodeID) {
 	for ; x.seen < len(h); x.seen++ {
 		x.open = append(x.open, x.seen)
 	}
-	x.open = slices.DeleteFunc(x.open, func(i int) bool { return i >= len(h) || h[i].Setup || endOf(&h[i], now) <= from })
+	x.open = slices.DeleteFunc(x.open, func(i int) bool {
+		if i >= len(h) || h[i].Setup {
+			return true
+		}
+		latest, failed := gap.Failed[uint32(sim.Client(h[i].ID.Client))] // its client may still begin a search
+		return x.askedUntil(i, now) <= from && (!failed || latest != i)
+	})
 	if !gap.Begun || len(x.open) == 0 {
 		return
 	}
-	if now-max(from, h[x.open[0]].InvokedAt) > x.Served {
+	if now-max(from, h[x.open[0]].InvokedAt) > x.least() {
 		for _, servers := range x.needs.serving(w) {
 			x.count(x.longestWait(from, servers, reaches), servers, served)
 		}
 		x.measureLeftOut(from, served)
 	}
 	if x.bound == 0 || len(x.Survived) == len(x.needs.Regions) {
-		gap.Least = int64(x.Served)
+		gap.Least = int64(x.least())
 	} else if served != 0 {
 		x.noteSurvival(served)
 	}
+}
+
+// least is the length up to which an outage changes no result.
+func (x *Watch) least() time.Duration {
+	if x.needs.Experiment {
+		return x.Failover
+	}
+	return x.Served
 }
 
 // count enters an outage, in which some servers should have served.
@@ -155,6 +177,13 @@ func (x *Watch) count(longest wait, servers []sim.NodeID, served sim.NodeID) {
 		x.Served = max(x.Served, length)
 	case length > x.unserved.length() || x.servedAfter(x.unserved):
 		x.unserved = longest
+	}
+	switch {
+	case !x.needs.Experiment || len(servers) == x.world.ServerCount():
+	case served != 0:
+		x.Failover = max(x.Failover, length)
+	default:
+		x.NoFailover = max(x.NoFailover, length)
 	}
 	if length > x.Longest.Length {
 		x.Longest = Outage{length, served == 0}
@@ -209,8 +238,8 @@ func (x *Watch) longestWait(from time.Duration, servers []sim.NodeID, reaches fu
 	failed := map[sim.NodeID]time.Duration{} // when the last operation of a client has ended in vain
 	for _, i := range x.open {
 		op := &h[i]
-		next := wait{max(op.InvokedAt, from), endOf(op, now), sim.Client(op.ID.Client)}
-		if !reaches(x.world, next.client, servers) {
+		next := wait{max(op.InvokedAt, from), x.askedUntil(i, now), sim.Client(op.ID.Client)}
+		if next.to <= from || !reaches(x.world, next.client, servers) {
 			continue
 		}
 		if op.ReturnedAt != 0 {
@@ -231,6 +260,16 @@ func (x *Watch) longestWait(from time.Duration, servers []sim.NodeID, reaches fu
 		}
 	}
 	return longest
+}
+
+// askedUntil is until when a client has waited for an operation of the history, or has then searched for a server that answers.
+// Messages are such a search if they go on for longer than the client has paused before the first.
+func (x *Watch) askedUntil(i int, now time.Duration) time.Duration {
+	end := endOf(&x.world.PeekHistory()[i], now)
+	if s, sent := x.world.Internals().State().Gap.Searches[i]; sent && s.Last-s.First >= s.First-int64(end) {
+		return time.Duration(s.Last)
+	}
+	return end
 }
 
 // endOf is until when a client has waited for an operation.

@@ -19,6 +19,8 @@ type Service struct {
 	Served         time.Duration `json:"longest_served_ns,omitempty"`
 	Unfinished     time.Duration `json:"longest_unfinished_ns,omitempty"`
 	UnfinishedSeed uint64        `json:"unfinished_seed,omitempty"`
+	Failover       time.Duration `json:"longest_failover_ns,omitempty"`
+	NoFailover     time.Duration `json:"longest_without_failover_ns,omitempty"`
 }
 
 // A Bucket counts the latencies that are Rounded to one value.
@@ -73,7 +75,7 @@ func (s *Service) Add(other *Service) *Service {
 	if cmp.Or(cmp.Compare(other.Longest.Length, s.Longest.Length), cmp.Compare(s.Seed, other.Seed)) > 0 {
 		s.Longest, s.Seed = other.Longest, other.Seed
 	}
-	s.Served = max(s.Served, other.Served)
+	s.Served, s.Failover, s.NoFailover = max(s.Served, other.Served), max(s.Failover, other.Failover), max(s.NoFailover, other.NoFailover)
 	if cmp.Or(cmp.Compare(other.Unfinished, s.Unfinished), cmp.Compare(s.UnfinishedSeed, other.UnfinishedSeed)) > 0 {
 		s.Unfinished, s.UnfinishedSeed = other.Unfinished, other.UnfinishedSeed
 	}

@@ -17,7 +17,13 @@ type fairness struct {
 	served map[int]time.Duration // when each client has last had a success
 }
 
-// seekStarved looks for a client that has been asking in vain, since the last change of the faults, for that long.
+// othersServed reports whether another client has had a success since a wait began.
+func (f *fairness) othersServed(own wait, clients []sim.NodeID) bool {
+	return slices.ContainsFunc(clients, func(id sim.NodeID) bool { return id != own.client && f.served[id.Ordinal()] > own.from })
+}
+
+// seekStarved looks for a client that has been asking in vain, since the last change of the faults, for that long,
+// while another one has been served.
 func (x *Watch) seekStarved() {
 	w, f := x.world, &x.fairness
 	from, now := max(x.begun, time.Duration(w.Internals().FaultsChanged())), time.Duration(w.Now())
@@ -25,7 +31,8 @@ func (x *Watch) seekStarved() {
 		return
 	}
 	h := w.PeekHistory()
-	h = h[min(f.first, len(h)):]
+	first := min(f.first, len(h))
+	h = h[first:]
 	for i := range h {
 		if op := &h[i]; op.Outcome == history.OK {
 			f.served[op.ID.Client] = max(f.served[op.ID.Client], op.ReturnedAt)
@@ -35,7 +42,7 @@ func (x *Watch) seekStarved() {
 	for i := range h {
 		op := &h[i]
 		since, client := max(from, f.served[op.ID.Client]), sim.Client(op.ID.Client)
-		end := endOf(op, now)
+		end := x.askedUntil(first+i, now)
 		own := slices.IndexFunc(waits, func(other wait) bool { return other.client == client })
 		switch isOver := op.Setup || end <= since && end < now; {
 		case isOver && len(waits) == 0:
@@ -49,7 +56,7 @@ func (x *Watch) seekStarved() {
 	}
 	for _, own := range waits {
 		mayBeServed := func(servers []sim.NodeID) bool { return reaches(w, own.client, servers) }
-		if own.length() > StarvedAfter*x.bound && slices.ContainsFunc(x.needs.serving(w), mayBeServed) {
+		if own.length() > StarvedAfter*x.bound && f.othersServed(own, w.Clients()) && slices.ContainsFunc(x.needs.serving(w), mayBeServed) {
 			x.Starved = LeftOut{own.client, sim.Time(own.from)}
 			return
 		}

@@ -15,7 +15,14 @@ type Gap struct {
 	Begun bool                // false: it is the start of the run
 	Least int64               // Watch is not called for a shorter one
 	Watch func(served uint32) // is called just before a gap ends, with the sim.NodeID of the client that has succeeded, or 0; may be nil
+
+	Server   uint32           // the sim.NodeID of the server whose message has led to the latest success, or 0
+	Failed   map[uint32]int   // by sim.NodeID: a client's latest failed operation since its last success, as an index of the history
+	Searches map[int]Sendings // by such an index: what the client has sent to servers between that operation and its next one
 }
+
+// Sendings are the times of the first and the last of some messages.
+type Sendings struct{ First, Last int64 }
 
 // A State is how far a world has started. It has only what package sim itself reads or writes.
 type State struct {

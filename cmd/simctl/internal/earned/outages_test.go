@@ -15,6 +15,7 @@ import (
 type (
 	knock struct{}
 	awake struct{}
+	beat  struct{}
 )
 
 // A doorman answers each knock, but not for some time after a restart.
@@ -38,6 +39,28 @@ func (d *doorman) Step(env *sim.Env, _ sim.NodeID, m sim.Message) {
 	}
 }
 
+// An heir answers knocks once it has heard from no server with a lower number for some time.
+type heir struct {
+	line         int // only so many of the servers ever answer
+	waits, heard time.Duration
+}
+
+func (h *heir) Step(env *sim.Env, _ sim.NodeID, m sim.Message) {
+	switch rank := env.ID().Ordinal(); m.(type) {
+	case sim.Boot, awake:
+		for _, id := range env.Servers()[rank:] {
+			env.Send(id, beat{})
+		}
+		env.Arm(awake{}, 100*time.Millisecond)
+	case beat:
+		h.heard = env.Elapsed()
+	case knock:
+		if rank == 1 || rank <= h.line && env.Elapsed()-h.heard > h.waits {
+			env.Reply(env.ReplyTo(), knock{})
+		}
+	}
+}
+
 // A visitor is a client that moves to the next server after a timeout.
 type visitor struct {
 	knocks  int
@@ -46,6 +69,8 @@ type visitor struct {
 	knows   int           // so many of the servers; 0: all
 	quits   bool          // after an operation without an answer
 	silent  bool          // it records nothing
+	rests   time.Duration // after an operation without an answer
+	seeks   bool          // after that rest it looks for a server that answers, and does not record that
 }
 
 func (v visitor) visit(p *sim.Proc) {
@@ -65,6 +90,10 @@ func (v visitor) visit(p *sim.Proc) {
 			call.OK(knock{})
 		} else if call.Unknown("no answer"); v.quits {
 			return
+		} else {
+			p.Sleep(v.rests)
+			for v.seeks && !ask() {
+			}
 		}
 		p.Sleep(10 * time.Millisecond)
 	}
@@ -76,6 +105,7 @@ type outageTest struct {
 	varies   bool
 	servers  int
 	deafFor  time.Duration
+	heirs    heir // if it is set, the servers are such
 	visitors []visitor
 	upgrade  bool   // n1 has a second build
 	want     string // in the output of a test that does not pass; "": it passes
@@ -103,6 +133,7 @@ func outageTests() map[string]outageTest {
 	deadline.Script[0].For = 0
 	patient, hasty := []visitor{{knocks: 30}}, []visitor{{knocks: 9, tries: 1}, {knocks: 9, tries: 1}}
 	slow, pinned := []visitor{{knocks: 30, timeout: 3 * s}}, []visitor{{knocks: 30, knows: 1}}
+	seeking := []visitor{{knocks: 30, tries: 1, seeks: true}}
 	accept := func(name string) string { return `add "` + name + `" to Config.Accept` }
 	const violated = "(max-outage)"
 	return map[string]outageTest{
@@ -119,7 +150,17 @@ func outageTests() map[string]outageTest {
 		"a long timeout":              {cfg: scripted(crash, 0), varies: true, servers: 3, visitors: []visitor{{knocks: 30, timeout: 30 * s}}},
 		"a long recovery":             {cfg: scripted(crash, s), varies: true, servers: 1, deafFor: 40 * s, visitors: patient},
 		"an upgrade":                  {cfg: scripted(faults.Upgrade{Target: faults.On(n(1)), To: "v2"}, ms), servers: 1, upgrade: true, visitors: patient},
+		"a line of three heirs":       {cfg: usual, servers: 5, heirs: heir{line: 3, waits: 250 * ms}, visitors: patient},
+		"a short search":              {cfg: scripted(crash, 0), servers: 3, heirs: heir{line: 3, waits: 250 * ms}, visitors: seeking},
+		"a rest after a failure":      {cfg: scripted(crash, 0), servers: 3, visitors: []visitor{{knocks: 30, tries: 1, rests: 3 * s}}},
+		"a rest before a search":      {cfg: scripted(crash, 0), servers: 3, visitors: []visitor{{knocks: 30, tries: 1, rests: 3 * s, seeks: true}}},
+		"a value with a failover":     {cfg: scripted(crash, 3*s), varies: true, servers: 3, heirs: heir{line: 2, waits: 250 * ms}, visitors: patient},
+		"a value with drawn faults":   {cfg: usual, varies: true, servers: 3, heirs: heir{line: 3, waits: 250 * ms}, visitors: patient},
 
+		"no second heir":              {cfg: usual, servers: 5, heirs: heir{line: 2, waits: 250 * ms}, visitors: patient, want: violated},
+		"a long search":               {cfg: scripted(crash, 0), servers: 3, heirs: heir{line: 3, waits: 3 * s}, visitors: seeking, want: violated},
+		"a search in vain":            {cfg: usual, servers: 3, heirs: heir{line: 1}, visitors: seeking, want: violated},
+		"a value without a failover":  {cfg: scripted(crash, 3*s), varies: true, servers: 3, heirs: heir{line: 1}, visitors: patient, want: accept("unfinished-outage")},
 		"no upgrade":                  {cfg: scripted(crash, ms), servers: 1, upgrade: true, visitors: patient, want: accept("unused-build")},
 		"no operations":               {cfg: usual, servers: 1, visitors: []visitor{{knocks: 9, silent: true}}, want: accept("no-operations")},
 		"nothing to measure":          {cfg: scripted(crash, s), varies: true, servers: 1, visitors: []visitor{{knocks: 9, silent: true}}, want: accept("no-operations")},
@@ -140,6 +181,9 @@ func outageTests() map[string]outageTest {
 
 func (x outageTest) build(_ *testing.T, w *sim.World) {
 	server := func() sim.Node { return &doorman{deafFor: x.deafFor} }
+	if x.heirs.line > 0 {
+		server = func() sim.Node { return new(x.heirs) }
+	}
 	for range x.servers {
 		w.AddServer(server)
 	}
@@ -163,9 +207,12 @@ func TestNoLongOutagePasses(t *testing.T) {
 	}
 	for name, x := range outageTests() {
 		t.Run(name, func(t *testing.T) {
-			out, code := self(t, t.TempDir(), []string{subjectVar + "=" + name, "SIM_SHRINK=0"}, "-test.run=^TestNoLongOutagePasses$")
+			out, code := self(t, t.TempDir(), []string{subjectVar + "=" + name, "SIM_SHRINK=0"}, "-test.run=^TestNoLongOutagePasses$", "-test.v")
 			if (code == 0) != (x.want == "") || !strings.Contains(out, x.want) {
 				t.Errorf("got the exit status %d, want %q in\n%s", code, cmp.Or(x.want, "PASS"), out)
+			}
+			if strings.Contains(out, "no-checker") || strings.Contains(out, "(max-outage)") && strings.Contains(out, "other clients were served") {
+				t.Errorf("got a doubt that does not apply in\n%s", out)
 			}
 		})
 	}
