@@ -33,8 +33,8 @@ func (t *attempt) doubtsOfOutages(r *Result) (all doubt.List) {
 			all.Add(doubt.New(name, remedy, "%s", text).With(" (%v, from %s on)", seen.Client, phrase.Seconds(seen.From)))
 		}
 	}
-	add(doubt.UnjudgedOutage, x.OneOfTwo, "say in Config.Live whether the service needs one server or both",
-		"a client waited for longer than MaxOutage while one of the two servers was out; that was not counted as an outage, since the service may need both")
+	add(doubt.UnjudgedOutage, x.NoMajority, "say in Config.Live how many servers the service needs",
+		"a client waited for longer than MaxOutage while the servers that it could reach were no majority; that was not counted as an outage, since the service may need more")
 	const impaired = "a client waited for longer than MaxOutage while a node or a link was slow, faulty or partly cut, which does not count as an outage"
 	if t.isScripted() || t.system.Own && !slices.ContainsFunc([]faults.Kind{"crash", "pause", "isolate", "partition"}, t.model.Allows) {
 		add(doubt.UnjudgedOutage, x.Impaired, "let the service route around that fault, or test with a crash or a partition", impaired)

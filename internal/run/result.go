@@ -220,7 +220,11 @@ func (t *attempt) sumUp() *Result {
 	t.noteLacking(&r)
 	t.raiseDoubts(&r)
 	r.Coverage.addDamage(t.damage...)
-	for _, x := range t.checks.Oddities() {
+	damage, notes := t.checks.Oddities()
+	for _, x := range notes {
+		r.Coverage.Doubts.Add(doubt.List{{Name: doubt.Note, Text: "a new request stays after a fault (" + x.Cause + ")", Detail: ": " + x.Text}}.InRun(t.plan.Seed)...)
+	}
+	for _, x := range damage {
 		r.Coverage.addDamage(Damage{Cause: x.Cause, Runs: 1, Seed: t.plan.Seed, Text: x.Text})
 	}
 	t.noteLockWait(&r)

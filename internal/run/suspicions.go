@@ -2,6 +2,7 @@ package run
 
 import (
 	"slices"
+	"sync"
 
 	"distsim/internal/check/mistakes/source"
 	"distsim/internal/doubt"
@@ -50,48 +51,90 @@ func (r *Result) TakeSuspicions(first *Result) { r.mistakes.Suspicions = first.m
 
 func (r *Result) confirmSuspicions() doubt.List {
 	for _, x := range experiments {
-		suspects := slices.DeleteFunc(slices.Clone(r.mistakes.Suspicions), func(s source.Suspicion) bool { return !slices.Contains(x.inputs, s.Input) })
-		spoils := func(s source.Suspicion) bool { return s.Untestable || r.Coverage.Accepted.Has(s.Name) }
-		if len(suspects) == 0 || slices.ContainsFunc(suspects, spoils) {
+		suspects := r.suspectsOf(x)
+		if len(suspects) == 0 {
 			continue
 		}
-		control := r.twisted(x.control, false)
-		if i := slices.IndexFunc(suspects, func(s source.Suspicion) bool { return s.Input == source.Wait }); i >= 0 && control.waited {
-			return doubt.List{confirmed(suspects[i:i+1], "a step has waited for the real clock")}
-		}
-		if control.ended && r.differs(x, control) {
-			return doubt.List{confirmed(suspects, x.evidence)}
+		evidence, ended := r.evidenceOf(x, suspects)
+		switch {
+		case !ended:
+			unended.Store(suspects[0].What, true)
+			return doubt.List{doubt.New(doubt.Note, "", "%s; an experiment on whether that matters did not end", suspects[0].What)}
+		case evidence == realWait:
+			return doubt.List{confirmed(slices.DeleteFunc(suspects, func(s source.Suspicion) bool { return s.Input != source.Wait }), evidence)}
+		case evidence != "":
+			return doubt.List{confirmed(suspects, evidence)}
 		}
 	}
 	return nil
 }
 
-// differs reports whether the variant of an experiment takes another course than its control.
-func (r *Result) differs(x experiment, control twistedRun) bool {
-	variant := r.twisted(x.variant, false)
-	if !variant.ended || variant.trace.Hash == control.trace.Hash {
-		return false
+// unended has the suspicions whose experiment has hung. Each further try could take as long, and keep another processor busy.
+var unended sync.Map
+
+// suspectsOf lists the suspicions that an experiment is to test. If the code uses its input on purpose, that would explain
+// any difference. Then only memory that the run has seen to be shared remains suspect.
+func (r *Result) suspectsOf(x experiment) []source.Suspicion {
+	suspects := slices.DeleteFunc(slices.Clone(r.mistakes.Suspicions), func(s source.Suspicion) bool { return !slices.Contains(x.inputs, s.Input) })
+	isIntended := func(s source.Suspicion) bool { return s.Untestable || r.Coverage.Accepted.Has(s.Name) }
+	if slices.ContainsFunc(suspects, isIntended) {
+		return slices.DeleteFunc(suspects, func(s source.Suspicion) bool { return isIntended(s) || s.Name != doubt.SharedMemory })
 	}
-	if x.variant != freshBuilds {
-		return true
-	}
-	a, b := r.twisted(x.control, true), r.twisted(x.variant, true)
-	return a.ended && b.ended && !firstToDiffer(a.trace, b.trace).IsClient() // clients may keep state in the test
+	return suspects
 }
 
-// firstToDiffer is the node of the first record that differs, apart from logs and views; 0 if there is none.
-func firstToDiffer(a, b *sim.Trace) sim.NodeID {
+const realWait = "a step has waited for the real clock"
+
+// evidenceOf makes an experiment, and says what it has shown; "" if its runs agree.
+func (r *Result) evidenceOf(x experiment, suspects []source.Suspicion) (evidence string, ended bool) {
+	if _, known := unended.Load(suspects[0].What); known {
+		return "", false
+	}
+	look := Options{Fingerprint: true}
+	control := r.twisted(x.control, look)
+	if control.panicked { // perhaps at a message that cannot be hashed
+		look.Fingerprint = false
+		control = r.twisted(x.control, look)
+	}
+	if !control.ended {
+		return "", false
+	}
+	if control.waited && slices.ContainsFunc(suspects, func(s source.Suspicion) bool { return s.Input == source.Wait }) {
+		return realWait, true
+	}
+	variant := r.twisted(x.variant, look)
+	if !variant.ended || sim.Diverge(control.trace, variant.trace).Same {
+		return "", variant.ended
+	}
+	look.Records = true
+	a, b := r.twisted(x.control, look), r.twisted(x.variant, look)
+	if !a.ended || !b.ended {
+		return "", false
+	}
+	switch node, inViews := firstToDiffer(a.trace, b.trace); {
+	case node.IsClient() && x.variant == freshBuilds: // clients may keep state in the test
+		return "", true
+	case node == 0 && inViews && a.trace.Hash == b.trace.Hash: // a view may show a metric
+		return "", true
+	}
+	return x.evidence, true
+}
+
+// firstToDiffer is the node of the first record that differs, apart from logs and views; 0 if there is none. It also reports
+// whether views differ before that.
+func firstToDiffer(a, b *sim.Trace) (node sim.NodeID, inViews bool) {
 	as, bs := a.Records(), b.Records()
 	for i := range min(len(as), len(bs)) {
 		x, y := &as[i], &bs[i]
 		switch {
 		case y.At < x.At:
-			return y.Node
+			return y.Node, inViews
 		case x.At != y.At || x.Kind != y.Kind || x.Node != y.Node || x.Peer != y.Peer || x.Kind != sim.KindLog && x.Text != y.Text:
-			return x.Node
+			return x.Node, inViews
 		}
+		inViews = inViews || !slices.Equal(x.Fields, y.Fields)
 	}
-	return 0
+	return 0, inViews
 }
 
 // confirmed is the doubt about the first suspect. The experiment cannot tell which one is to blame, so it names the others too.
@@ -114,7 +157,9 @@ func (r *Result) notesOnSource() (all doubt.List) {
 		switch d := s.Doubt(); {
 		case s.Input == source.NoInput || r.Coverage.Accepted.Has(d.Name):
 			all.Add(d)
-		case s.Untestable || len(r.Findings) > 0:
+		case r.Guests.Any() && d.Name == doubt.SharedMemory: // the run has seen it
+			all.Add(d)
+		case s.Untestable || r.Guests.Any() || len(r.Findings) > 0:
 			d.Name = doubt.Note
 			all.Add(d)
 		}

@@ -1,7 +1,7 @@
 package run
 
 import (
-	"sync/atomic"
+	"slices"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -24,29 +24,22 @@ const (
 
 // A twistedRun is what a run with a twist has shown.
 type twistedRun struct {
-	ended  bool       // it has neither hung nor failed to start
-	waited bool       // a step has waited for the real clock
-	trace  *sim.Trace // nil unless it has ended
+	ended    bool // it has neither hung nor failed to start
+	panicked bool
+	waited   bool       // a step has waited for the real clock
+	trace    *sim.Trace // nil unless it has ended
 }
 
-// twistHasHung ends all experiments, since each further one could take as long, and keep another processor busy.
-var twistHasHung atomic.Bool
-
-// twisted runs the plan of a result again with a twist.
-func (r *Result) twisted(how twist, records bool) twistedRun {
-	q := request{system: r.request.system, plan: r.Plan, rules: r.request.rules, settings: r.request.settings}
-	q.opt = Options{Records: records, Hang: r.request.opt.Hang, MaxRecords: 2 * r.Trace.Len, scrutiny: scrutiny{twist: how}}
-	if twistHasHung.Load() {
-		return twistedRun{}
-	}
+// twisted runs the plan of a result again with a twist. The options say what its trace is to have.
+func (r *Result) twisted(how twist, opt Options) twistedRun {
+	opt.Hang, opt.MaxRecords, opt.scrutiny = r.request.opt.Hang, 2*r.Trace.Len, scrutiny{twist: how}
+	q := request{system: r.request.system, plan: r.Plan, rules: r.request.rules, settings: r.request.settings, opt: opt}
 	a, end := q.try()
-	if end.hung {
-		twistHasHung.Store(true)
-	}
 	if end.hung || a.installed == nil {
 		return twistedRun{}
 	}
-	return twistedRun{ended: true, waited: a.waited, trace: a.world.Trace()}
+	panicked := slices.ContainsFunc(a.world.Violations(), func(v sim.Violation) bool { return v.Property == "panic" })
+	return twistedRun{ended: true, panicked: panicked, waited: a.waited, trace: a.world.Trace()}
 }
 
 // runTwisted runs the phases of an attempt that has a twist.

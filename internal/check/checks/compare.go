@@ -193,6 +193,7 @@ func (c *Checker) usually(r *recovery.Routine) string {
 // An Oddity is a rate that stays far from that of the baseline.
 type Oddity struct {
 	Cause, Text string
+	sender      sim.NodeID
 	fallback    bool // the baseline lacks the request, and it succeeds
 	stopped     bool // the request is no longer sent
 }
@@ -212,7 +213,7 @@ func (c *Checker) oddRates(s span) (all []Oddity) {
 		if moved := 2*max(gotAll-wantAll, wantAll-gotAll) < max(got-want, want-got); !odd || moved {
 			continue
 		}
-		all = append(all, Oddity{Cause: recovery.Rate + ": " + k.Name, fallback: want == 0 && k.tally(s).Requests > 0, stopped: got == 0, Text: fmt.Sprintf("%v after the faults healed, idle servers have %s %s in %v; without faults they have it %s",
+		all = append(all, Oddity{Cause: recovery.Rate + ": " + k.Name, sender: k.sent[0].from, fallback: want == 0 && k.tally(s).Requests > 0, stopped: got == 0, Text: fmt.Sprintf("%v after the faults healed, idle servers have %s %s in %v; without faults they have it %s",
 			time.Duration(s.To-c.healed).Round(time.Second), quoted(k.Text, k.Name), english.Plural(got, "time"), time.Duration(s.To-s.From).Round(time.Second), english.Plural(want, "time"))})
 	}
 	return all

@@ -78,14 +78,21 @@ func (c *Checker) compareRounds() {
 	}
 }
 
-// Oddities lists those of the attempt that are damage, one for each cause. A fallback is harmless, and may replace a request.
-func (c *Checker) Oddities() (all []Oddity) {
-	fallsBack := slices.ContainsFunc(c.oddWhenIdle, func(x Oddity) bool { return x.fallback })
+// Oddities lists those of the attempt, one for each cause. A new request that succeeds may be a fallback, so it is no damage.
+// Neither is a request that the same server has stopped for it. A new request that replaces none is worth a note.
+func (c *Checker) Oddities() (damage, notes []Oddity) {
 	for _, x := range slices.Concat(c.oddWhenIdle, c.doubled) {
-		harmless := x.fallback || x.stopped && fallsBack
-		if !harmless && !slices.ContainsFunc(all, func(other Oddity) bool { return other.Cause == x.Cause }) {
-			all = append(all, x)
+		isPair := func(y Oddity) bool {
+			return x.sender == y.sender && (x.fallback && y.stopped || x.stopped && y.fallback)
+		}
+		isKnown := func(y Oddity) bool { return x.Cause == y.Cause }
+		switch {
+		case slices.ContainsFunc(c.oddWhenIdle, isPair) || slices.ContainsFunc(slices.Concat(damage, notes), isKnown):
+		case x.fallback:
+			notes = append(notes, x)
+		default:
+			damage = append(damage, x)
 		}
 	}
-	return all
+	return damage, notes
 }

@@ -130,6 +130,10 @@ func TestAnExperimentConfirmsASuspicion(t *testing.T) {
 			seen := map[int]int{}
 			servers(2, func() sim.Node { return &caching{seen, true} })(w)
 		}, "servers share .*caching.byKey.*without that state"},
+		{"only in a message", func(w *sim.World) {
+			n := 0
+			ticking(func(env *sim.Env) { n++; env.Send(sim.Server(2), n) })(w)
+		}, "variable n" + rebuilt},
 		{"reset by an event", func(w *sim.World) {
 			w.At(0, func(*sim.World) { store = new(int) })
 			ticking(throughAccessor)(w)

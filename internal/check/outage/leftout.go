@@ -6,6 +6,7 @@ import (
 
 	"distsim/internal/kernel"
 	"distsim/sim"
+	"distsim/sim/history"
 )
 
 // This file is about the waits that the definition of an outage leaves out, although the test may have meant them.
@@ -25,10 +26,10 @@ func (x *Watch) measureLeftOut(from time.Duration, served sim.NodeID) {
 		for _, side := range sides(w) {
 			switch longest := x.longestWait(from, side, reaches); {
 			case n.allow(w, side):
-			case reaches(w, served, side):
+			case reaches(w, served, side) && x.isProven(longest, served):
 				x.count(longest, side, served)
 			case !slices.ContainsFunc(n.Protected, func(id sim.NodeID) bool { return id.IsServer() && id != side[0] }):
-				x.leaveOut(&x.OneOfTwo, longest)
+				x.leaveOut(&x.NoMajority, longest)
 			}
 		}
 	}
@@ -38,12 +39,28 @@ func (x *Watch) measureLeftOut(from time.Duration, served sim.NodeID) {
 	healthy := func(id sim.NodeID) bool { return w.Internals().Condition(uint32(id)) == kernel.Healthy }
 	for _, side := range roughSides(w) {
 		longest, enough := x.longestWait(from, side, touches), n.allow(w, side)
-		if n.Scripted && touches(w, served, side) && (enough || n.Guessed) {
+		succeeds := n.Scripted && touches(w, served, side)
+		switch {
+		case succeeds && (enough || n.Guessed && x.isProven(longest, served)):
 			x.count(longest, side, served)
-		} else if enough && slices.ContainsFunc(side, healthy) {
+		case succeeds && n.Guessed:
+			x.leaveOut(&x.NoMajority, longest)
+		case enough && slices.ContainsFunc(side, healthy):
 			x.leaveOut(&x.Impaired, longest)
 		}
 	}
+}
+
+// isProven reports whether a success without a majority may count against the bound. It must be that of an operation which has
+// itself waited too long: another one may need fewer servers, as a local read does.
+func (x *Watch) isProven(longest wait, served sim.NodeID) bool {
+	if x.bound == 0 || longest.length() <= x.bound {
+		return true
+	}
+	now := time.Duration(x.world.Now()) // the operation that succeeds is still open
+	return slices.ContainsFunc(x.world.PeekHistory(), func(op history.Op) bool {
+		return op.ID.Client == served.Ordinal() && endOf(&op, now) == now && op.ReturnedAt == 0 && now-op.InvokedAt > x.bound
+	})
 }
 
 func (x *Watch) leaveOut(first *LeftOut, longest wait) {

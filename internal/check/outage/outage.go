@@ -58,8 +58,8 @@ type Watch struct {
 	NoFailover time.Duration // that none has ended
 
 	// Only a watch with a bound has these.
-	OneOfTwo, Impaired, Starved LeftOut
-	Survived                    []string // the regions of Needs without which an operation has begun and succeeded
+	NoMajority, Impaired, Starved LeftOut
+	Survived                      []string // the regions of Needs without which an operation has begun and succeeded
 
 	world *sim.World
 	needs Needs
@@ -99,7 +99,7 @@ func (x *Watch) Finish() {
 		x.Unfinished = max(x.Unfinished, x.unserved.length())
 	}
 	if x.violation != nil {
-		x.OneOfTwo, x.Impaired, x.Starved = LeftOut{}, LeftOut{}, LeftOut{} // they may be the very wait that has counted
+		x.NoMajority, x.Impaired, x.Starved = LeftOut{}, LeftOut{}, LeftOut{} // they may be the very wait that has counted
 		x.world.Report(*x.violation)
 	}
 }

@@ -170,6 +170,7 @@ func outageTests() map[string]outageTest {
 		"a value that never recovers": {cfg: scripted(crash, ms), varies: true, servers: 1, deafFor: time.Hour, visitors: []visitor{{knocks: 30, tries: 1}}, want: "  INCONCLUSIVE\n"},
 		"nobody after the restart":    {cfg: scripted(crash, 3*s), servers: 1, deafFor: 5 * s, visitors: []visitor{{knocks: 30, tries: 1}}, want: accept("no-faults")},
 		"a slow failover of two":      {cfg: scripted(crash, 0), servers: 2, visitors: slow, want: violated},
+		"another operation of two":    {cfg: scripted(crash, 0), servers: 2, visitors: []visitor{{knocks: 30, tries: 1, timeout: 3 * s}}, want: accept("unjudged-outage")},
 		"no failover of two":          {cfg: usual, servers: 2, visitors: pinned, want: "Say in Config.Live"},
 		"a slow way around a cut":     {cfg: scripted(oneWay, 0), servers: 3, visitors: slow, want: violated},
 		"no way around a cut":         {cfg: scripted(oneWay, 3*s), servers: 3, visitors: pinned, want: accept("unjudged-outage")},
