@@ -48,7 +48,11 @@ type Masker struct {
 
 	all   Secrets
 	forms map[string]bool
+	lists []list // whose elements are yet to be added
 }
+
+// A list is a value that may have elements.
+type list struct{ name, value string }
 
 // OfEnvironment returns the secrets of some variables, each as NAME=VALUE. PATH has none, and errors need its folders.
 func OfEnvironment(variables []string) Secrets {
@@ -61,8 +65,16 @@ func OfEnvironment(variables []string) Secrets {
 	return m.Secrets()
 }
 
-// Secrets returns all that were added.
+// Secrets returns all that were added. Elements come last, so that one which is also a whole value has the name of that.
 func (m *Masker) Secrets() Secrets {
+	whole := len(m.all)
+	for _, x := range m.lists {
+		m.addElements(x.name, x.value)
+	}
+	m.lists = nil
+	for i := range m.all[whole:] {
+		m.all[whole+i].IsElement = true
+	}
 	slices.SortStableFunc(m.all, func(a, b Secret) int { return cmp.Compare(len(b.Value), len(a.Value)) })
 	return m.all
 }
@@ -73,7 +85,7 @@ func (m *Masker) Add(name, value string) {
 	for _, match := range slices.Concat(userPart.FindAllStringSubmatch(value, mostLines), settingPart.FindAllStringSubmatch(value, mostLines)) {
 		if part := strings.Join(match[1:], ""); len(part) >= shortest {
 			m.addLines(name, part)
-			m.addElements(name, part)
+			m.lists = append(m.lists, list{name, part})
 		}
 	}
 	for _, match := range pathPart.FindAllStringSubmatch(value, mostLines) { // as of a webhook
@@ -83,7 +95,7 @@ func (m *Masker) Add(name, value string) {
 			}
 		}
 	}
-	m.addElements(name, value)
+	m.lists = append(m.lists, list{name, value})
 }
 
 func linesOf(value string) []string {

@@ -2,6 +2,8 @@ package container
 
 import (
 	"bytes"
+	"crypto/sha256"
+	"fmt"
 	"unicode"
 )
 
@@ -10,7 +12,8 @@ type Secret struct {
 	Name  string
 	Value []byte // not empty
 
-	IsWord bool // it is so short that it is masked only where no letter or digit adjoins it
+	IsWord    bool // it is so short that it is masked only where no letter or digit adjoins it
+	IsElement bool // it is only an element of a list
 }
 
 // index is where a text first has the secret at or after an offset, or -1.
@@ -80,3 +83,6 @@ func (all Secrets) Blank(message []byte) (blanked []byte) {
 	}
 	return blanked
 }
+
+// ShortDigest has 16 bits. That nearly always shows a change, but countless wrong guesses of a value match it too.
+func ShortDigest(data []byte) string { return fmt.Sprintf("sha256-%.2x", sha256.Sum256(data)) }

@@ -23,7 +23,7 @@ func (n Names) begins(stem string) bool {
 // that has one covers the causes that its plan has shown, or without those, all with the same part before the chain.
 func (t *Tally) Accepts(n Names) bool {
 	switch {
-	case t.Name == n.Narrow || t.Name == n.Released:
+	case t.Name == n.Narrow || t.Name == n.Released || hasMoreMasks(n.Narrow, t.Name):
 		return true
 	case len(t.Shown) > 0:
 		return slices.Contains(t.Shown, n.Narrow)

@@ -15,7 +15,7 @@ func narrowIn(r *run.Result, f *run.Finding) string { return Narrow(f, nodeNames
 
 // isNamed reports whether a finding of a run has a narrower name. Earlier releases left the anomaly of a user's checker out of it.
 func isNamed(r *run.Result, f *run.Finding, name string) bool {
-	if narrowIn(r, f) == name {
+	if now := narrowIn(r, f); now == name || hasMoreMasks(now, name) {
 		return true
 	}
 	plain := *f

@@ -12,10 +12,8 @@ import (
 	"strings"
 
 	"distsim/cmd/simctl/internal/compose/project"
+	"distsim/internal/guests/container"
 )
-
-// shortDigest has 16 bits. That nearly always shows a change, but countless wrong guesses of a value match it too.
-func shortDigest(data []byte) string { return fmt.Sprintf("sha256-%.2x", sha256.Sum256(data)) }
 
 // hasDigest reports whether a variable has a digest of any length.
 func hasDigest(name, value, digest string) bool {
@@ -31,7 +29,7 @@ func (s source) of(p *project.Project) source {
 		if s.secrets[name] == "" && (isSpelledOut || !slices.Contains(p.Secrets, name)) {
 			continue
 		}
-		loaded.secrets[name] = shortDigest([]byte(name + "=" + value))
+		loaded.secrets[name] = container.ShortDigest([]byte(name + "=" + value))
 		delete(loaded.variables, name)
 	}
 	loaded.private = len(loaded.secrets) > 0 || len(p.Masked) > 0
