@@ -84,3 +84,40 @@ func TestAPlanWithTheFormerDigestMatchesItsProject(t *testing.T) {
 		}
 	}
 }
+
+func TestTheElementsOfAListDoNotChangeTheDigest(t *testing.T) {
+	t.Chdir(t.TempDir())
+	t.Setenv("KEYS", "hunter1a,hunter2b,eu-west")
+	t.Setenv("MAIN_KEY", "hunter2b")
+	t.Setenv("REGION", "eu-west")
+	const text = "name: shop\nx-sim: {public: [REGION]}\nservices:\n  user: {command: 'true', environment: [KEYS, MAIN_KEY, REGION], x-sim: {role: client}}\n"
+	if err := os.WriteFile("compose.yaml", []byte(text), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	p, err := project.Load(project.Request{Dir: "."})
+	if err != nil {
+		t.Fatal(err)
+	}
+	const released = "60c647755d89a9f4" // as 0.11.0 computes it
+	if got := digestsOf(p).under(semantics.Of(8)); got != released {
+		t.Errorf("the digest is %s, want %s", got, released)
+	}
+}
+
+func TestAComposePlanByHandGetsTheCurrentSemantics(t *testing.T) {
+	const head = "version: 1\nscenario: compose\nseed: 1\nfaults: []\n"
+	for rest, want := range map[string]int{
+		"":                           semantics.Current,
+		"expect: {verdict: holds}\n": semantics.Current,
+		"semantics: 2\n":             2,
+		"expect: {verdict: holds, hash: 7c5b343d357fdcca}\n": semantics.First,
+	} {
+		p := &Plan{Path: "plan.yaml", data: []byte(head + rest)}
+		if err := new(Env).read(p); err != nil {
+			t.Fatal(err)
+		}
+		if got := p.Plan.Rules().Version(); got != want {
+			t.Errorf("a plan with %q has semantics %d, want %d", rest, got, want)
+		}
+	}
+}
