@@ -3,6 +3,7 @@ package hunt
 import (
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"distsim/faults"
 	"distsim/internal/report/cause"
@@ -27,6 +28,9 @@ type Result struct {
 	Lacking string // of a saved plan; see run.Coverage
 }
 
+// ExtraPrefix begins the name of a property that decides no verdict by default.
+const ExtraPrefix = "extra/"
+
 // A Symptom is an unexpected violation, or a check without a verdict.
 type Symptom struct {
 	cause.Names
@@ -35,6 +39,15 @@ type Symptom struct {
 
 // Violated is false for a check without a verdict.
 func (s Symptom) Violated() bool { return s.Released != s.Property+": "+cause.Inconclusive }
+
+// overTime reports whether it says only that a step has reached its limit of time.
+func (s Symptom) overTime() bool { return hanglimit.Reached(s.Property, s.Detail) }
+
+// outranksTime reports whether it fails a run that has also reached a limit of time. The limit may have kept an
+// expected violation from occurring.
+func (s Symptom) outranksTime() bool {
+	return s.Violated() && !s.overTime() && !strings.HasPrefix(s.Property, ExtraPrefix) && s.Released != s.Property+": "+cause.UnexpectedPass
+}
 
 // A Standing says what becomes of a run.
 type Standing int
@@ -94,7 +107,11 @@ func (s *Session) Fresh(all []Symptom) []Symptom {
 
 func (s *Session) fresh(all []Symptom) []Symptom {
 	all = slices.DeleteFunc(slices.Clone(all), func(x Symptom) bool { return s.Known.Find(x.Names) != nil })
-	if i := slices.IndexFunc(all, Symptom.Violated); i > 0 {
+	i := slices.IndexFunc(all, Symptom.Violated)
+	if i >= 0 && all[i].overTime() { // the first decides the verdict, so a limit of time must not hide a violation
+		i = max(i, slices.IndexFunc(all, Symptom.outranksTime))
+	}
+	if i > 0 {
 		all = slices.Concat(all[i:i+1], all[:i], all[i+1:])
 	}
 	return all
@@ -143,7 +160,7 @@ func (s *Session) enterFailure(job Job, r Result, fresh []Symptom) Standing {
 		g.plan = r.Plan
 	}
 	s.failed = true
-	if hanglimit.Reached(fresh[0].Property, fresh[0].Detail) {
+	if fresh[0].overTime() {
 		s.overTime = true
 	} else {
 		s.violated = true

@@ -9,6 +9,7 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/report/cause"
+	"distsim/internal/resources/hanglimit"
 	"distsim/internal/run"
 )
 
@@ -129,5 +130,22 @@ func TestOnlyWorkSpendsADefaultBudget(t *testing.T) {
 	s.Skip(1, 1_000_000)
 	if !s.Enough() {
 		t.Error("it goes on after the work of its guests")
+	}
+}
+
+func TestALimitOfTimeHidesNoViolation(t *testing.T) {
+	symptom := func(property, name string) Symptom { return Symptom{Names: cause.Named(name), Property: property} }
+	hang := Symptom{Names: cause.Named("hang"), Property: hanglimit.Property, Detail: hanglimit.Computed + "5s"}
+	for other, violates := range map[*Symptom]bool{
+		new(symptom("linearizable", "linearizable")):                        true,
+		new(symptom("linearizable", "linearizable: "+cause.Inconclusive)):   false,
+		new(symptom("linearizable", "linearizable: "+cause.UnexpectedPass)): false,
+		new(symptom("extra/quiet", "extra/quiet")):                          false,
+	} {
+		s := Begin(Settings{})
+		_, fresh := s.Enter(Job{Kind: Saved, File: "a.yaml"}, Result{Symptoms: []Symptom{hang, *other}})
+		if s.IsSlow() == violates || s.Tried[0].Violated() != violates || (fresh[0].Property == other.Property) != violates {
+			t.Errorf("a hang with %q: the run is reported for %s, and only slow: %t", other.Narrow, fresh[0].Property, s.IsSlow())
+		}
 	}
 }

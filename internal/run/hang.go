@@ -67,6 +67,18 @@ func overTime(runs ...*Result) error {
 	return nil
 }
 
+// IsOverTime reports whether a step has reached its limit of time, and no other property is violated that must hold.
+func (r *Result) IsOverTime() (reached bool) {
+	for _, p := range r.Properties {
+		if p.Finding != nil && hanglimit.Reached(p.Name, p.Finding.Detail) {
+			reached = true
+		} else if p.Undeclared() {
+			return false
+		}
+	}
+	return reached
+}
+
 // InTime wraps a function that repeats a run, so that a rerun which reaches a limit of time is an error.
 func InTime(again func(Options) (*Result, error)) func(Options) (*Result, error) {
 	return func(opt Options) (*Result, error) {

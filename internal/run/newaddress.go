@@ -11,6 +11,7 @@ import (
 	"distsim/internal/describe/nodenames"
 	"distsim/internal/plan/matrix"
 	"distsim/internal/plan/recovery"
+	"distsim/internal/resources/hanglimit"
 	"distsim/internal/semantics"
 	"distsim/sim"
 )
@@ -100,5 +101,8 @@ func (t *Trial) describeMove(server sim.NodeID, r *Result) string {
 	f := r.Findings[0]
 	detail, _, _ := strings.Cut(f.Detail, "\n")
 	text += cmp.Or(f.Headline, f.Evidence.Fact, detail, "the run violates "+f.Property)
+	if hanglimit.Reached(f.Property, f.Detail) {
+		text += "; " + hanglimit.Remedy
+	}
 	return nodenames.Of(r.Trace).In(text) + advice.FailOnMoves.After("; ", t.settings.Audience)
 }

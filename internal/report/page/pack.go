@@ -49,6 +49,7 @@ type document struct {
 	Erased   map[uint64][]string `json:"erased,omitempty"`   // by the record of a crash
 
 	Drawings map[string]drawing `json:"drawings,omitempty"` // by property
+	OverTime bool               `json:"overTime,omitempty"` // the run fails only because a step has reached its limit of time
 	Verdict  string             `json:"verdict,omitempty"`  // only of a page without a run
 
 	// Answers has, by the record that ends an operation of a guest, the node that answered it; 0: unknown.
@@ -169,7 +170,7 @@ func (d *document) nameNodes(names *nodenames.Names) {
 }
 
 func (d *document) verdicts(r *Run) {
-	d.Conflicts = map[string][]uint64{}
+	d.Conflicts, d.OverTime = map[string][]uint64{}, r.Result.IsOverTime()
 	for _, p := range r.Result.Properties {
 		switch {
 		case p.Vacuous: // it gets no check mark

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"distsim/checker"
+	"distsim/internal/hunt"
 	"distsim/internal/text/english"
 	"distsim/scenarios"
 	"distsim/sim"
@@ -15,7 +16,7 @@ import (
 )
 
 // extra begins the names of the properties that Maelstrom does not check.
-const extra = "extra/"
+const extra = hunt.ExtraPrefix
 
 // IsExtra reports whether a property is one that Maelstrom does not check.
 func IsExtra(property string) bool { return strings.HasPrefix(property, extra) }

@@ -100,6 +100,7 @@ export interface Doc {
   answers?: Record<number, number>; // of guests: by the record that ends an operation, the node that answered it
   parts?: [number, number][]; // a later segment or transmission of a guest's message, and its first
   pairs?: [number, number][]; // the first of a request, and that of a reply to it
+  overTime?: boolean; // the run fails only because a step has reached its limit of time
   verdict?: string; // only of a page without a run
   drawings?: Record<string, Drawing>; // by property
   holds: string[];

@@ -38,6 +38,7 @@ export function detailOf(doc: Doc, story: Story): string {
 
 // verdict is the result of the whole run in a word.
 export function verdict({ run: { doc } }: View): HTMLElement | false {
+  if (doc.overTime) return h("b", { class: "verdict wrong" }, "ERROR");
   if (doc.stories?.some((story) => story.property !== "")) return h("b", { class: "verdict wrong" }, "FAIL");
   if (doc.open.length > 0) return h("b", { class: "verdict" }, "INCONCLUSIVE");
   return Boolean(doc.stories?.length) && h("b", { class: "verdict fine" }, "PASS");

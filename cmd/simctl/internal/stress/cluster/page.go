@@ -229,6 +229,7 @@ func (t *tracer) story(kind, summary string) *story.Story {
 	if kind != "" {
 		t.at = sim.Time(t.now.at)
 		found := &run.Finding{Verdict: checker.Violated}
+		found.Detail = summary
 		found.Seq = t.add(sim.Core{Kind: sim.KindViolated}, summary)
 		t.result.Properties = []run.Property{{Name: kind, Verdict: checker.Violated, Finding: found}}
 		t.step(summary)
