@@ -21,6 +21,6 @@ func NamesCredential(name string) bool {
 }
 
 var (
-	credentialWords   = strings.Fields("auth authentication authorization dsn jwt pass pat pin pwd salt session sessionid sig")
+	credentialWords   = strings.Fields("auth authentication authorization dsn jwt pass pat pin pw pwd salt session sessionid sig")
 	credentialEndings = strings.Fields("cookie credential key passphrase passwd password secret signature token")
 )

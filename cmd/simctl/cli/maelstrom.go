@@ -113,7 +113,7 @@ func addMaelstromParams(flags *pflag.FlagSet) {
 			p.Default = strconv.Itoa(int(d / unit))
 		}
 		switch p.Name {
-		case "args", "runtime", "hash", "clients-version", "env", "dir", "interpreter", "build":
+		case "args", "runtime", "hash", "clients-version", "env", "secrets", "dir", "interpreter", "build":
 		case "lockstep", "native":
 			flags.Bool(p.Name, false, help)
 		case "workload":
@@ -188,6 +188,7 @@ func (a *app) maelstromParams(flags *pflag.FlagSet, f *maelstromFlags, args []st
 	for _, name := range p.NamedVariables() {
 		a.env.Notef("note: the program names the variable %s, which may be a secret; only --env %[1]s masks it in reports, and gives it to a Go or traced program", name)
 	}
+	a.env.Invoked = askForSecrets(f.env) + a.env.Invoked
 	if p.Outside() != "" {
 		a.env.Invoked = subject.BinEnv + "=" + shell.Word(p.Path) + " " + a.env.Invoked
 	}
@@ -233,6 +234,11 @@ func (f *maelstromFlags) variables() (env []string, err error) {
 		name, secret, err := secretVariable(strings.TrimPrefix(entry, "$"))
 		if err != nil {
 			return nil, err
+		}
+		if _, value, typed := strings.Cut(entry, "="); secret && typed {
+			if err := os.Setenv(name, value); err != nil { // a Spec takes its secrets from there
+				return nil, in("--env "+name, err)
+			}
 		}
 		if secret {
 			entry = program.Secret(name)

@@ -33,7 +33,9 @@ const (
 
 // stressFlags are what a user says about a stress run.
 type stressFlags struct {
-	env []string // as a replay passes them
+	env            []string // as a replay passes them
+	asksForSecrets string   // see askForSecrets
+
 	gotest.Line
 	opt     stress.Options
 	run     string

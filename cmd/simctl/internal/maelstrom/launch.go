@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"strings"
 
 	"distsim/cmd/simctl/internal/maelstrom/program"
 	"distsim/internal/hunt/engine"
@@ -38,6 +39,9 @@ func Record(p *program.Program) scenarios.Values {
 	v := scenarios.Values{
 		{Name: "bin", Text: p.Path}, {Name: "runtime", Text: p.Runtime}, {Name: "hash", Text: p.Digest},
 		{Name: "env", Text: Array(p.Env)}, {Name: "dir", Text: p.Dir}, {Name: "interpreter", Text: Array(p.Interpreter)}, {Name: "build", Text: Array(p.Build)},
+	}
+	if digests := p.SecretDigests(); digests != nil {
+		v = append(v, scenarios.Value{Name: "secrets", Text: strings.Join(digests, " ")})
 	}
 	if p.Native {
 		v = append(v, scenarios.Value{Name: "native", Text: "true"})

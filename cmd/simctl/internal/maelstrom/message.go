@@ -14,6 +14,7 @@ import (
 	"unicode"
 
 	"distsim/internal/guests/container"
+	"distsim/internal/lazyregexp"
 	"distsim/sim"
 )
 
@@ -152,20 +153,48 @@ func (m *message) fields() fields {
 	return body
 }
 
-// maskTexts hides the secrets in the strings of a response to a client, since histories quote those. Only programs need
-// the real values.
+// workloadWords are those of correct responses that are long enough to be masked.
+const workloadWords = "Please append messages offsets msg_id in_reply_to"
+
+// literal finds the strings and the numbers of valid JSON.
+var literal = lazyregexp.New(`"(?:\\.|[^"\\])*"|[-\d][\d.eE+-]*`)
+
+// maskTexts hides the secrets in a response to a client, at any depth, since histories quote it. Only programs need
+// the real values. Checkers compare the texts, so each secret gets a number, and different texts stay different.
 func (m *message) maskTexts(secrets container.Secrets) {
-	if len(secrets) == 0 || secrets.Blank(m.body) == nil {
+	if secrets.Blank(m.body) == nil {
 		return
 	}
-	long := slices.DeleteFunc(slices.Clone(secrets), func(s container.Secret) bool { return s.IsWord }) // those may be words of a workload
-	body := m.fields()
-	for key, value := range body {
-		if key != "type" && value[0] == '"' {
-			body[key] = encode(long.MaskString(unquote(value)))
+	var numbered container.Secrets
+	for i, s := range secrets {
+		if !s.IsWord && !strings.Contains(workloadWords, string(s.Value)) {
+			numbered = append(numbered, container.Secret{Name: fmt.Sprint(s.Name, "#", i+1), Value: s.Value})
 		}
 	}
+	body := fields{}
+	for key, value := range m.fields() {
+		if key != "type" || !strings.HasSuffix(m.kind, "_ok") {
+			value = maskLiterals(value, numbered, key == "id")
+		}
+		body[numbered.MaskString(key)] = value
+	}
 	m.body = encode(body)
+}
+
+// maskLiterals masks the strings of a JSON value. If that may have any type, a number with a secret becomes a string.
+func maskLiterals(value []byte, secrets container.Secrets, anyType bool) []byte {
+	return []byte(literal.ReplaceAllStringFunc(string(value), func(raw string) string {
+		text := raw
+		if raw[0] == '"' {
+			text = unquote([]byte(raw))
+		} else if !anyType {
+			return raw
+		}
+		if masked := secrets.MaskString(text); masked != text {
+			return string(encode(masked))
+		}
+		return raw
+	}))
 }
 
 // line is the message as a program reads it.

@@ -4,8 +4,11 @@ import (
 	"bytes"
 	"encoding/json"
 	"maps"
+	"strings"
 	"testing"
 	"unicode/utf8"
+
+	"distsim/internal/guests/container"
 )
 
 func FuzzSplitAgreesWithUnmarshal(f *testing.F) {
@@ -27,4 +30,28 @@ func FuzzSplitAgreesWithUnmarshal(f *testing.F) {
 			t.Errorf("%q: got %q, want %q", line, got, want)
 		}
 	})
+}
+
+func TestResponsesAreMaskedAtAnyDepth(t *testing.T) {
+	secrets := container.OfEnvironment([]string{"KEYS=hunter1a,hunter2b", "PIN=4711471147", "MODE=append"})
+	masked := func(body string) string {
+		m := &message{kind: "generate_ok", body: []byte(body)}
+		m.maskTexts(secrets)
+		return string(m.body)
+	}
+	seen := map[string]bool{}
+	for _, body := range []string{
+		`{"id":"hunter1a"}`, `{"id":"hunter2b"}`, `{"id":["hunter1a",1]}`, `{"id":["hunter2b",1]}`,
+		`{"id":{"hunter1a":{"a":"\"hunter2b"}}}`, `{"id":[47114711471]}`, `{"hunter1a":1}`, `{"hunter2b":1}`,
+	} {
+		got := masked(body)
+		if strings.Contains(got, "hunter") || strings.Contains(got, "4711") || !json.Valid([]byte(got)) || seen[got] {
+			t.Errorf("%s becomes %s, want JSON without a secret that no other response has", body, got)
+		}
+		seen[got] = true
+	}
+	const correct = `{"txn":[["append",1,4711471147]]}`
+	if got := masked(correct); got != correct {
+		t.Errorf("%s becomes %s", correct, got)
+	}
 }

@@ -106,6 +106,7 @@ func Params() []scenarios.Param {
 		{Name: "lockstep", Kind: scenarios.Bool, Default: "false", Keep: true, Help: "the program speaks the lockstep protocol itself"},
 		{Name: "native", Kind: scenarios.Bool, Default: "false", Keep: true, Help: "trace the program, even if its language has a preamble"},
 		text("env", "", "its variables, as a JSON array of NAME=VALUE, or $NAME for a secret"),
+		text("secrets", "", "short digests of its secrets, for the record"),
 		text("dir", "", "its working directory"),
 		text("interpreter", "", "that of a script, with its options, as a JSON array"),
 		text("build", "", "of a Go program, as a JSON array of -tags=LIST and -X=NAME=VALUE"),

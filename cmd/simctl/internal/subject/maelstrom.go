@@ -149,6 +149,13 @@ func (e *Env) noteChanges(plan *faults.Plan, p *program.Program) {
 		}
 		fmt.Fprintf(e.Notes, "note: %s has changed since the plan was recorded (then %s, now %s)\n", what, escape.Line(cmp.Or(runtime, "unknown")+" "+hash[:min(len(hash), 8)]), escape.Line(p.Runtime+" "+p.Digest[:8]))
 	}
+	recorded, _ := plan.Param("secrets")
+	for _, now := range p.SecretDigests() {
+		name, _, _ := strings.Cut(now, "=")
+		if strings.Contains(" "+recorded, " "+name+"=") && !slices.Contains(strings.Fields(recorded), now) {
+			e.Notef("note: your value of %s differs from the recorded one; yours counts, so the run may differ", name)
+		}
+	}
 	if p.Simulated {
 		return
 	}

@@ -86,9 +86,10 @@ func TestSecretsStayOutOfAllOutputs(t *testing.T) {
 	f.write("app/run.sh", "python3 app/leaky.py\n")
 	const keys, replay = "KEYS=hunter1a,hunter2b ", "replay failures/echo-leaky-1.yaml"
 	outputs := []string{
-		f.expect(keys+oneEcho+"--bin app/run.sh --env KEYS --env API_TOKEN=hunter3c --log-stderr --junit failures/junit.xml", 1, "echoed", "using <KEYS> <KEYS> <API_TOKEN>"),
+		f.expect(keys+oneEcho+"--bin app/run.sh --env KEYS --env API_TOKEN=hunter3c --log-stderr --junit failures/junit.xml", 1, "echoed", "using <KEYS> <KEYS> <API_TOKEN>", `API_TOKEN="${API_TOKEN:?`),
 		f.expect(keys+"API_TOKEN=hunter3c "+replay+" --trace --html failures/page.html", 0, "Exact replay", `keys=["<KEYS>"`),
 		f.expect(keys+"API_TOKEN=hunter3c "+replay+" --json", 0),
+		f.expect(keys+"API_TOKEN=hunter4d run failures/echo-leaky-1.yaml", 1, "your value of API_TOKEN differs"),
 		f.expect(keys+replay, 2, "the value of API_TOKEN"),
 	}
 	files, _ := filepath.Glob(f.dir + "/failures/*")

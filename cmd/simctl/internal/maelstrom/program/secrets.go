@@ -51,3 +51,13 @@ func (s Spec) CheckSecrets() error {
 	}
 	return nil
 }
+
+// SecretDigests lists the secrets as NAME=DIGEST, with their values in this process.
+func (s Spec) SecretDigests() (all []string) {
+	for _, entry := range s.Env {
+		if isSecret(entry) {
+			all = append(all, nameOf(entry)+"="+container.ShortDigest([]byte(revealed(entry))))
+		}
+	}
+	return all
+}

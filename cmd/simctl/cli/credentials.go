@@ -1,0 +1,34 @@
+package cli
+
+import (
+	"distsim/internal/guests"
+	"distsim/internal/lazyregexp"
+)
+
+// isCredential reports whether the value of a variable is a credential, or contains one.
+func isCredential(name, value string) bool {
+	const shortest = 4
+	if embedded.MatchString(value) {
+		return true
+	}
+	if len(value) < shortest || plainSetting.MatchString(name+"="+value) {
+		return false
+	}
+	return guests.NamesCredential(name) || joinedName.MatchString(name)
+}
+
+var (
+	// embedded finds a credential in a URL, a connection string, JSON, a header, a flag or a PEM file.
+	embedded = lazyregexp.New(`(?i)://[^/:@\s]*:\S+@|https?://[^/:@\s]+@|:[^\s/]+@(tcp|unix)\(|` +
+		`(password|passwd|pwd|secret|token|(api|access|account)[_-]?key)["']?\s*[=:]\s*\S|[?&]sig=|` +
+		`(\bBearer|--password|--requirepass)\s+\S|\bBasic\s+[\w+/]{12}|PRIVATE KEY-----`)
+
+	// joinedName matches a name such as DBPASS, whose words nothing separates. BYPASS is none.
+	joinedName = lazyregexp.New(`(?i)(db|pg|sql|ssh|root|admin|user|redis|smtp|mail|ftp|ldap|key|store|require)(pass|pwd?)([^a-z]|$)|passw(or)?d|secret`)
+
+	// plainSetting matches a NAME=VALUE that is only about credentials, or names a key of data.
+	plainSetting = lazyregexp.New(`(?i)^[^=]*[_.-](file|path|dir|name|prefix|type|mode|method|scheme|provider|backend|algorithm|header|` +
+		`ttl|timeout|expiry|lifetime|interval|length|enabled|count|limit|rate|size)=|` +
+		`^([^=]*_)?(sort|partition|shard|routing|cache|foreign|group|order|index|range|row|lock)_keys?=|` +
+		`^m(ax|in)_\w+=\d+$|^[^=]*=(true|false|none|(en|dis)abled|required|optional|(\d+(\.\d+)?(ns|us|ms|s|m|h))+)$`)
+)
