@@ -15,6 +15,7 @@ import (
 	"distsim/cmd/simctl/internal/subject"
 	"distsim/internal/explain/outline"
 	"distsim/internal/hunt/engine"
+	"distsim/internal/resources/hanglimit"
 	"distsim/internal/text/escape"
 )
 
@@ -27,7 +28,7 @@ func (a *app) writeJUnit(s *subject.Subject, rep *engine.HuntReport, v verdict, 
 	whole := gotest.Result{Name: "seeds", Action: gotest.Pass, Message: v.headline(), Elapsed: time.Duration(rep.WallNS)}
 	whole.Output = escape.Text(whole.Message + "\n" + strings.Join(slices.Concat(standingDoubts(rep), t.lines), "\n") + "\n" + t.logs)
 	if v.exit != exitOK {
-		whole.Action = gotest.Fail
+		whole.Action, whole.IsError = gotest.Fail, v.exit == exitBadInput
 	}
 	suite := gotest.Result{Name: s.Label, Action: whole.Action, Elapsed: whole.Elapsed, Tests: []gotest.Result{whole}}
 	addCause := func(name string, x *engine.Failure) {
@@ -37,7 +38,7 @@ func (a *app) writeJUnit(s *subject.Subject, rep *engine.HuntReport, v verdict, 
 		}
 		summary = cmp.Or(summary, "seed "+failureLine(*x)+"\n") // GitLab shows only the text, and not the message
 		suite.Tests = append(suite.Tests, gotest.Result{Name: caseName(suite.Tests, name, x), Action: gotest.Fail, Message: "seed " + failureLine(*x),
-			Output: escape.Text(summary + strings.Join(a.nextSteps(rep, x), "\n"))})
+			IsError: hanglimit.Reached(x.Property, x.Detail), Output: escape.Text(summary + strings.Join(a.nextSteps(rep, x), "\n"))})
 	}
 	for _, c := range rep.Causes {
 		addCause(c.Name, failure.SmallestOf(rep, c))
@@ -46,7 +47,7 @@ func (a *app) writeJUnit(s *subject.Subject, rep *engine.HuntReport, v verdict, 
 		addCause(x.Cause, x)
 	}
 	for _, p := range failedPlans(rep) {
-		suite.Tests = append(suite.Tests, gotest.Result{Name: printable(p.File), Action: gotest.Fail, Message: oneLine(p.Detail),
+		suite.Tests = append(suite.Tests, gotest.Result{Name: printable(p.File), Action: gotest.Fail, IsError: p.OverTime(), Message: oneLine(p.Detail),
 			Output: fmt.Sprintf("%s (%s)\nreplay: %s", oneLine(p.Detail), printable(p.Property), pastable(a.env.Replay(p.File)))})
 	}
 	if err := f.junit.Save(func(w io.Writer) error { return gotest.WriteJUnit(w, []gotest.Result{suite}) }); err != nil {

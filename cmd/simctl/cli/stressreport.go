@@ -88,7 +88,7 @@ func (a *app) judgeStress(reports []*stress.Report, v *verdict, f *stressFlags) 
 func (a *app) exportStress(reports []*stress.Report, v verdict, f *stressFlags) (err error) {
 	packages := render.Results(reports, f.verbose)
 	if v.exit != exitOK && !slices.ContainsFunc(packages, func(p gotest.Result) bool { return p.Action == gotest.Fail }) { // a doubt is no test's
-		whole := gotest.Result{Name: "verdict", Action: gotest.Fail, Message: v.headline(), Output: v.headline() + "\n"}
+		whole := gotest.Result{Name: "verdict", Action: gotest.Fail, IsError: v.exit == exitBadInput, Message: v.headline(), Output: v.headline() + "\n"}
 		packages = append(packages, gotest.Result{Name: "simctl stress", Action: gotest.Fail, Tests: []gotest.Result{whole}})
 	}
 	if f.Events {
@@ -113,7 +113,7 @@ func stressVerdict(reports []*stress.Report) (sum stress.Report, v verdict) {
 		}
 	}
 	v = verdict{exit: stressExit(&sum), reason: render.Counts(&sum)}
-	if sum.IsSlow() {
+	if sum.Count(stress.OverTime) > 0 {
 		v.hint = overTime + "; " + hanglimit.Remedy
 	}
 	var unjudged []string
@@ -135,9 +135,9 @@ func stressExit(rep *stress.Report) int {
 	switch {
 	case rep.Interrupted:
 		return exitInterrupted
-	case rep.Count(stress.Fail) > 0 && !rep.IsSlow():
+	case rep.Count(stress.Fail) > 0:
 		return exitUnexpected
-	case rep.Error != "", rep.IsSlow():
+	case rep.Error != "", rep.Count(stress.OverTime) > 0:
 		return exitBadInput
 	case rep.Count(stress.NotRun) > 0, rep.Count(stress.Inconclusive) > 0, rep.Count(stress.Pass) == 0:
 		return exitInconclusive
@@ -173,7 +173,7 @@ func (a *app) stressReplay(pkg *stress.Package, e *stress.Example, f *stressFlag
 	if e.Tier == stress.TierNative {
 		args = nativeReplay(args)
 	}
-	command := a.env.Command(args...)
+	command := f.asksForSecrets + a.env.Command(args...)
 	if flags := f.BuildFlags(); flags != "" {
 		return "GOFLAGS=" + shell.Word(flags) + " " + command
 	}
@@ -234,7 +234,9 @@ func (a *app) reportStressRun(pkg *stress.Package, o *stress.Outcome, f *stressF
 	}
 	r.Replay = a.stressReplay(pkg, &r.Example, f)
 	v := verdict{reason: "the test passed"}
-	if o.Kind != "" {
+	if hanglimit.Reached(o.Kind, o.Summary) {
+		v.exit, r.Result, v.reason, v.hint = exitBadInput, stress.OverTime, o.Kind+": "+o.Summary, hanglimit.Remedy
+	} else if o.Kind != "" {
 		v.exit, r.Result, v.reason = exitUnexpected, stress.Fail, o.Kind+": "+o.Summary
 	} else if o.Skipped {
 		v.exit, r.Result, v.reason = exitInconclusive, stress.Skip, "the test was skipped"

@@ -25,18 +25,23 @@ func wordIn(text string) string {
 
 // wordOfJUnit is that of the test case for the whole hunt, if the document's failures agree with it.
 func wordOfJUnit(t *testing.T, text string) string {
+	type problem struct {
+		Message string `xml:"message,attr"`
+	}
 	var doc struct {
-		Failures []struct {
-			Message string `xml:"message,attr"`
-		} `xml:"testsuite>testcase>failure"`
+		Failures []problem `xml:"testsuite>testcase>failure"`
+		Errors   []problem `xml:"testsuite>testcase>error"`
 	}
 	if err := xml.Unmarshal([]byte(text), &doc); err != nil {
 		t.Fatal(err)
 	}
-	if len(doc.Failures) == 0 {
+	switch {
+	case len(doc.Failures) == 0 && len(doc.Errors) == 0:
 		return "PASS"
+	case len(doc.Failures) == 0:
+		return "ERROR"
 	}
-	return wordIn(": " + doc.Failures[0].Message)
+	return strings.Replace(wordIn(": "+doc.Failures[0].Message), "ERROR", "an error as a failure", 1)
 }
 
 // The law: the terminal, the exit status, JSON, JUnit and the page of a command agree on its verdict.

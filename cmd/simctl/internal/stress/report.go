@@ -19,6 +19,7 @@ const Version = 1
 const (
 	Pass         = "pass"
 	Fail         = "fail"
+	OverTime     = "error" // it fails only because a step has reached its limit of time
 	Skip         = "skip"
 	Unsupported  = "unsupported"  // it fails on every seed, because it needs more time or something that a guest lacks
 	Inconclusive = "inconclusive" // it fails, but the simulator may be the cause
@@ -114,13 +115,25 @@ type Example struct {
 // Count is how many tests have a result.
 func (r *Report) Count(result string) int { return count(r.Tests, result) }
 
-// IsSlow reports whether tests fail, but only because a step has reached its limit of time.
-func (r *Report) IsSlow() bool {
-	isViolation := func(f Failure) bool { return !hanglimit.Reached(f.Kind, f.Summary) }
-	isViolated := func(t TestReport) bool {
-		return t.Result == Fail && (len(t.Failures) == 0 || slices.ContainsFunc(t.Failures, isViolation))
+// IsOverTime reports whether it says only that a step has reached its limit of time.
+func (f Failure) IsOverTime() bool { return hanglimit.Reached(f.Kind, f.Summary) }
+
+// setTimeApart gives a test and its parts the result OverTime if they have no other kind of failure.
+func (r *TestReport) setTimeApart() {
+	isViolation := func(f Failure) bool { return !f.IsOverTime() }
+	switch i := slices.IndexFunc(r.Failures, isViolation); {
+	case r.Result != Fail || len(r.Failures) == 0:
+	case i < 0:
+		r.Result = OverTime
+	default: // the first failure stands for the test
+		r.Failures = slices.Concat(r.Failures[i:i+1], r.Failures[:i], r.Failures[i+1:])
 	}
-	return r.Count(Fail) > 0 && !slices.ContainsFunc(r.Tests, isViolated)
+	if r.Itself != nil {
+		r.Itself.setTimeApart()
+	}
+	for i := range r.Subtests {
+		r.Subtests[i].setTimeApart()
+	}
 }
 
 // UnsupportedSubtests counts those of the tests that have passed.
@@ -177,6 +190,14 @@ func (p *Package) ReportOf(o *Outcome, s Stalls) *Report {
 }
 
 func (t *tally) reports(s Stalls) []TestReport {
+	all := t.testReports(s)
+	for i := range all {
+		all[i].setTimeApart()
+	}
+	return all
+}
+
+func (t *tally) testReports(s Stalls) []TestReport {
 	test := t.report(s)
 	test.Tolerated, test.skippedChecks = t.reportTolerated(s), t.alwaysSkipped()
 	if t.members != "" {

@@ -16,6 +16,7 @@ const Pass, Fail, Skip = "pass", "fail", "skip"
 type Result struct {
 	Name, Action    string
 	Message, Output string // one line, and all
+	IsError         bool   // with Fail: its verdict is ERROR
 	Elapsed         time.Duration
 	Tests           []Result
 }

@@ -51,17 +51,19 @@ func suiteOf(p Result) junitSuite {
 	s := junitSuite{Name: p.Name, Time: fmt.Sprintf("%.3f", p.Elapsed.Seconds())}
 	for _, t := range p.Tests {
 		c := junitCase{Class: p.Name, Name: t.Name, Time: fmt.Sprintf("%.3f", t.Elapsed.Seconds())}
-		switch text := (&junitText{t.Message, t.Output}); t.Action {
-		case Fail:
+		switch text := (&junitText{t.Message, t.Output}); {
+		case t.Action == Fail && t.IsError:
+			c.Error, s.Errors = text, s.Errors+1
+		case t.Action == Fail:
 			c.Failure, s.Failures = text, s.Failures+1
-		case Skip:
+		case t.Action == Skip:
 			c.Skipped, s.Skipped = text, s.Skipped+1
 		default:
 			c.Output = t.Output
 		}
 		s.Cases = append(s.Cases, c)
 	}
-	if p.Action == Fail && s.Failures == 0 {
+	if p.Action == Fail && s.Failures+s.Errors == 0 {
 		s.Errors++
 		s.Cases = append(s.Cases, junitCase{Class: p.Name, Name: "TestMain", Time: s.Time, Error: &junitText{p.Message, p.Output}})
 	}

@@ -60,7 +60,7 @@ func Counts(rep *stress.Report) string {
 	}
 	var parts []string
 	for _, c := range [][2]string{
-		{stress.Fail, "failed"}, {leaked, "leaked goroutines"}, {stress.Pass, "passed"}, {stress.Inconclusive, "inconclusive"},
+		{stress.Fail, "failed"}, {leaked, "leaked goroutines"}, {stress.OverTime, "reached a limit of time"}, {stress.Pass, "passed"}, {stress.Inconclusive, "inconclusive"},
 		{stress.Unsupported, "unsupported"}, {stress.Skip, "skipped"}, {stress.NotRun, "not run"},
 	} {
 		switch n := counts[c[0]]; {
@@ -90,7 +90,7 @@ func ownPart(t *stress.TestReport) *stress.TestReport {
 // showOnce is showTest without the failures that the entry of another test covers, unless it is verbose.
 func showOnce(out io.Writer, t stress.TestReport, verbose bool) {
 	covered := func(f stress.Failure) bool { return f.SameAs != "" && !verbose }
-	if t.Result != stress.Fail && len(t.Failures) > 0 && covered(t.Failures[0]) {
+	if t.Result != stress.Fail && t.Result != stress.OverTime && len(t.Failures) > 0 && covered(t.Failures[0]) {
 		return
 	}
 	t.Failures = slices.DeleteFunc(slices.Clone(t.Failures), covered)
@@ -105,7 +105,7 @@ func showTest(out io.Writer, t *stress.TestReport, verbose bool) {
 		fmt.Fprintf(out, "  %s\n  %s: %s\n", escape.Line(t.Reason), first.Kind, escape.Line(first.Summary))
 		showAlike(out, first)
 		fmt.Fprintf(out, "  replay: %s\n", first.Example.Replay)
-	case stress.Fail:
+	case stress.Fail, stress.OverTime:
 		for i := range t.Failures {
 			showFailure(out, t, &t.Failures[i])
 		}

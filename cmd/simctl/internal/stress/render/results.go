@@ -23,7 +23,7 @@ func packageResult(r *stress.Report, verbose bool) gotest.Result {
 	switch {
 	case r.Error != "":
 		p.Action, p.Message, p.Output = gotest.Fail, "the package cannot run", r.Error+"\n"
-	case r.Count(stress.Fail) > 0:
+	case r.Count(stress.Fail) > 0, r.Count(stress.OverTime) > 0:
 		p.Action = gotest.Fail
 	case r.Count(stress.Pass) == 0:
 		p.Action = gotest.Skip
@@ -55,7 +55,8 @@ func testResult(t *stress.TestReport, verbose bool) gotest.Result {
 	switch t.Result {
 	case stress.Pass:
 		r.Action = gotest.Pass
-	case stress.Fail:
+	case stress.Fail, stress.OverTime:
+		r.IsError = t.Result == stress.OverTime
 		r.Action, r.Message = gotest.Fail, t.Failures[0].Kind+": "+t.Failures[0].Summary
 		if name := t.Failures[0].Subtest; name != "" && name != t.Name {
 			r.Message = name + ": " + r.Message
