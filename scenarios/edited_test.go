@@ -21,7 +21,7 @@ func TestSweepEditedPlans(t *testing.T) {
 	for _, s := range withoutLarge(t) {
 		t.Run(s.Name, func(t *testing.T) {
 			if !sweep.On() && !slices.Contains([]string{"raft", "lock-fencing", "twopc-backup"}, s.Name) {
-				t.Skip("takes long: set DISTSIM_SWEEP=1, as .ci/run does")
+				t.Skip("takes long: set DISTSIM_LEVEL=gate, as .ci/run does")
 			}
 			t.Parallel()
 			from, to := sweep.Few(t, testlevel.Size(1, 3), 290, 2)

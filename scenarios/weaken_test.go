@@ -110,7 +110,7 @@ func TestSweepStoredSeedsDetectWeakenings(t *testing.T) {
 	sweep.Only(t)
 	for _, s := range correct() {
 		t.Run(s.Name, func(t *testing.T) {
-			remedy := fmt.Sprintf("to search again: DISTSIM_SWEEP=1 go test ./scenarios -run 'SweepWeakened/^%s$' -update", s.Name)
+			remedy := fmt.Sprintf("to search again: DISTSIM_LEVEL=release go test ./scenarios -run 'SweepWeakened/^%s$' -update", s.Name)
 			stored, err := readFirstSeeds(s)
 			if err != nil {
 				t.Fatalf("%v; %s", err, remedy)

@@ -42,18 +42,38 @@ func TestAShallowCloneDoesNotCutTheHistoryOfLaterRuns(t *testing.T) {
 	}
 }
 
-func TestTheManualDoesNotPickTheSample(t *testing.T) {
+func TestEveryCommitGetsTheSameSample(t *testing.T) {
 	c := gateClone(t, ":")
 	cache := "XDG_CACHE_HOME=" + t.TempDir()
-	sample := func() string { return c.run("bash .ci/run 2>&1 | grep DISTSIM_SAMPLE=", cache, "DISTSIM_SAMPLE=") }
-	before := sample()
-	c.append("README.md", "reworded")
-	if got := sample(); got != before {
-		t.Errorf("an edit of a page changed %s to %s", before, got)
+	sample := func(chosen string) string {
+		return c.run("bash .ci/run 2>&1 | grep DISTSIM_SAMPLE=", cache, "DISTSIM_SAMPLE="+chosen)
 	}
+	before := sample("")
 	c.append("kept", "changed")
-	if got := sample(); got == before {
-		t.Errorf("an edit of a source kept %s", before)
+	if got := sample(""); got != before {
+		t.Errorf("an edit of a source changed %s to %s", before, got)
+	}
+	if got := sample("77"); !strings.Contains(got, "=77") {
+		t.Errorf("got %s, want the chosen sample", got)
+	}
+}
+
+func TestOnlyAPassOfACommitIsRecorded(t *testing.T) {
+	c := newClone(t, map[string]string{"passed.txt": "good -\nbad -\n", "source": ""})
+	const record = `cd "$CI"/.. && source .ci/sections && cd "$OLDPWD" && echo >"$state/good.passed" && record_passes passed.txt good bad && cat passed.txt`
+	c.append("source", "edited")
+	if got := c.run(record); got != "good -\nbad -\n" {
+		t.Errorf("with an uncommitted change: got %q", got)
+	}
+	c.run("git checkout source")
+	if got, commit := c.run(record), c.run("git rev-parse HEAD")[:8]; !strings.HasPrefix(got, "good "+commit) || !strings.HasSuffix(got, "\nbad -\n") {
+		t.Errorf("got %q, want only a pass of good at %s", got, commit)
+	}
+}
+
+func TestTheRecordHasEveryReleaseCheck(t *testing.T) {
+	if out, err := gate(`diff <(printf '%s\n' "${release_checks[@]}") <(awk '!/^#/ { print $1 }' .ci/passed.txt)`); err != nil {
+		t.Errorf("the release checks and .ci/passed.txt differ:\n%s", out)
 	}
 }
 

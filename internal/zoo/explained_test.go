@@ -189,7 +189,7 @@ func shrunkPlan(p *zoo.Patch) string { return "explained/plans/" + p.Name + ".ya
 func TestSweepZooPlansNeedTheirBugs(t *testing.T) {
 	sweep.Only(t)
 	t.Parallel()
-	const remedy = "DISTSIM_SWEEP=1 go test ./internal/zoo -run 'ZooExplained/from-1$/^%s$' -update"
+	const remedy = "DISTSIM_LEVEL=release go test ./internal/zoo -run 'ZooExplained/from-1$/^%s$' -update"
 	for _, p := range patches(t) {
 		t.Run(p.Name, func(t *testing.T) {
 			file := filepath.Join(root(t), "testdata", shrunkPlan(p))

@@ -58,7 +58,7 @@
 //   - `hunt` is killed: workers finish what is queued, and the hunt is `abandoned` until `resume`
 //   - no worker has the build: the hunt waits, and both sides print their builds
 //
-// With --json, `setback` lists the seeds whose hashes differ or that kill workers. `DISTSIM_SWEEP=1 go test
+// With --json, `setback` lists the seeds whose hashes differ or that kill workers. `DISTSIM_LEVEL=release go test
 // ./cmd/simfleet/...` kills real servers and workers on loopback, and compares reports and plans with those of simctl hunt
 // -j 1.
 //

@@ -1,7 +1,6 @@
-// Package sweep says how much of a long test runs. Plain go test runs a quick part of
-// it, from the first seed on. With DISTSIM_SWEEP=1 all of it runs, and with
-// DISTSIM_SAMPLE=N as well the N-th tenth, counted round and round: CI takes N from the
-// commit, so that all seeds have their turn. A sample should pick only seeds that are expected to pass.
+// Package sweep says which seeds of a long test run. Plain go test runs the first few, and the release checks all.
+// The gate runs one sample, which is a tenth of them: the same for every commit, unless DISTSIM_SAMPLE=N picks the N-th.
+// The nightly job picks another one each night, so a sample may have only seeds that are expected to pass.
 package sweep
 
 import (
@@ -9,19 +8,24 @@ import (
 	"os"
 	"strconv"
 	"testing"
+
+	"distsim/internal/dev/testlevel"
 )
 
 // parts is into how many samples a sweep is divided.
 const parts = 10
 
+// usualSample is that of the gate; .ci/sections has the same number.
+const usualSample = 1
+
 // On reports whether sweeps run.
-func On() bool { return os.Getenv("DISTSIM_SWEEP") != "" }
+func On() bool { return testlevel.Current() >= testlevel.Gate }
 
 // Only skips a test that is nothing but a sweep when they do not run.
 func Only(t testing.TB) {
 	t.Helper()
 	if !On() {
-		t.Skip("takes long: set DISTSIM_SWEEP=1, as .ci/run does")
+		t.Skip("takes long: set DISTSIM_LEVEL=gate, as .ci/run does")
 	}
 }
 
@@ -69,8 +73,11 @@ func part(whole, parts int, n uint64, sampled bool) (from, to int) {
 func sample(t testing.TB) (n uint64, sampled bool) {
 	t.Helper()
 	text := os.Getenv("DISTSIM_SAMPLE")
-	if text == "" {
+	switch {
+	case testlevel.Current() >= testlevel.Release:
 		return 0, false
+	case text == "":
+		return usualSample, true
 	}
 	n, err := strconv.ParseUint(text, 10, 64)
 	if err != nil {

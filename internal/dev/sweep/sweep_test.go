@@ -21,12 +21,12 @@ func TestSamplesCoverTheSweep(t *testing.T) {
 
 // A longer sweep has more samples, not larger ones.
 func TestFewInASample(t *testing.T) {
-	t.Setenv("DISTSIM_SWEEP", "1")
+	t.Setenv("DISTSIM_LEVEL", "gate")
 	t.Setenv("DISTSIM_SAMPLE", "49")
 	if from, to := Few(t, 3, 290, 6); from != 1 || to != 5 {
 		t.Errorf("seeds %d to %d, want the first of 49 samples: 1 to 5", from, to)
 	}
-	t.Setenv("DISTSIM_SAMPLE", "")
+	t.Setenv("DISTSIM_LEVEL", "release")
 	if from, to := Few(t, 3, 290, 6); from != 1 || to != 290 {
 		t.Errorf("seeds %d to %d, want all", from, to)
 	}
@@ -38,17 +38,19 @@ func TestHowMuchRuns(t *testing.T) {
 		quick = 8
 	}
 	for _, x := range []struct {
-		sweep, sample string
+		level, sample string
 		from, to      int
 	}{
 		{"", "", 1, 4},
 		{"", "3", 1, 4},
-		{"1", "", 1, 20},
-		{"1", "0", 1, 2},
-		{"1", "3", 7, 8},
-		{"1", "18446744073709551615", 11, 12},
+		{"costly", "3", 1, 4},
+		{"release", "3", 1, 20},
+		{"gate", "", 3, 4},
+		{"gate", "0", 1, 2},
+		{"gate", "3", 7, 8},
+		{"gate", "18446744073709551615", 11, 12},
 	} {
-		t.Setenv("DISTSIM_SWEEP", x.sweep)
+		t.Setenv("DISTSIM_LEVEL", x.level)
 		t.Setenv("DISTSIM_SAMPLE", x.sample)
 		if from, to := Seeds(t, quick, 20); from != x.from || to != x.to {
 			t.Errorf("%+v: seeds %d to %d", x, from, to)

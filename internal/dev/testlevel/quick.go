@@ -3,7 +3,6 @@ package testlevel
 import (
 	"flag"
 	"fmt"
-	"os"
 	"path"
 	"reflect"
 	"runtime"
@@ -11,15 +10,12 @@ import (
 	"testing"
 )
 
-// allVariable has go test run every test, with sweeps at their smallest size.
-const allVariable = "DISTSIM_ALL_TESTS"
-
-const howToRun = "select it with -run, or set " + allVariable + "=1"
+const howToRun = "select it with -run, or set " + Variable + "=costly"
 
 // Quick reports whether this is plain go test, which must be cheap and need only Go. It is false in the gate, and if
 // the command selects tests with -run or rewrites golden files with -update.
 func Quick() bool {
-	return os.Getenv("DISTSIM_SWEEP") == "" && os.Getenv(allVariable) == "" && !isSet("test.run") && !isSet("update")
+	return Current() == Plain && !isSet("test.run") && !isSet("update")
 }
 
 func isSet(name string) bool {

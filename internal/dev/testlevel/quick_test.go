@@ -37,8 +37,8 @@ func TestWhatEachCommandRuns(t *testing.T) {
 		{"plain", "", "", "<cheap><small>"},
 		{"smoke", "", "", "<cheap>"},
 		{"smoke", "", "costly", "<costly>"},
-		{"smoke", "DISTSIM_SWEEP=1", "", "<cheap><large><costly>"},
-		{"smoke", allVariable + "=1", "", "<cheap><large><costly>"},
+		{"smoke", Variable + "=gate", "", "<cheap><large><costly>"},
+		{"smoke", Variable + "=costly", "", "<cheap><large><costly>"},
 	} {
 		cmd := exec.Command(os.Args[0], "-test.run="+c.run)
 		cmd.Env = strings.Fields("TESTLEVEL_CHILD=" + c.child + " " + c.variable)
@@ -47,5 +47,13 @@ func TestWhatEachCommandRuns(t *testing.T) {
 		if err != nil || strings.Join(ran, "") != c.want {
 			t.Errorf("%+v: got %v and\n%s", c, err, out)
 		}
+	}
+}
+
+func TestAMistypedLevelIsRefused(t *testing.T) {
+	cmd := exec.Command(os.Args[0])
+	cmd.Env = []string{"TESTLEVEL_CHILD=plain", Variable + "=gates"}
+	if out, err := cmd.CombinedOutput(); err == nil || !strings.Contains(string(out), "want one of quick, costly, gate") {
+		t.Errorf("got %v and\n%s", err, out)
 	}
 }

@@ -1,7 +1,3 @@
-// Package testlevel sizes distsim's own tests for the three ways to run them: plain go test, the gate (.ci/run) and
-// the release checks (.ci/full). Nothing here depends on the value of DISTSIM_SAMPLE, which picks only seeds.
-//
-// The release checks repeat the tests that have Sweep in their names, so a test with a size for that level needs such a name.
 package testlevel
 
 import (
@@ -17,10 +13,10 @@ func Pick[T any](t testing.TB, quick, gate, release T) T {
 	if test, _, _ := strings.Cut(t.Name(), "/"); !strings.Contains(test, "Sweep") {
 		t.Fatalf("%s needs Sweep in its name, or the release checks leave out its full form", test)
 	}
-	switch {
-	case os.Getenv("DISTSIM_SWEEP") == "":
+	switch level := Current(); {
+	case level < Gate:
 		return quick
-	case os.Getenv("DISTSIM_SAMPLE") != "":
+	case level < Release:
 		return gate
 	}
 	return release
@@ -41,10 +37,10 @@ func ReleaseOnly(t testing.TB, why string) {
 }
 
 // Further reports whether to make further runs of code that the gate already runs, such as another bug or service.
-// The release checks make them, and so does DISTSIM_FURTHER=1 at the gate's size. The test must be listed in .ci/further.txt.
+// The release checks make them, and so does the level "further" at the gate's size. The test must be listed in .ci/further.txt.
 func Further(t testing.TB) bool {
 	t.Helper()
-	return Pick(t, false, os.Getenv("DISTSIM_FURTHER") != "", true)
+	return Pick(t, false, Current() == Extended, true)
 }
 
 // FurtherOnly skips a test that is nothing but a further run, unless those are wanted.
@@ -58,7 +54,7 @@ func FurtherOnly(t testing.TB) {
 // Missing ends a test that lacks a tool. A sweep fails, and plain go test skips it, which the gate does not accept.
 func Missing(t testing.TB, err error) {
 	t.Helper()
-	if os.Getenv("DISTSIM_SWEEP") != "" {
+	if Current() >= Gate {
 		t.Fatal(err)
 	}
 	t.Skip(err)

@@ -117,10 +117,10 @@ func (s solution) sized(t *testing.T, rate int, seconds float64) solution {
 }
 
 // seeds are the first and last that a sweep runs. The gate samples at most so many of the whole range. A release check
-// runs its first tenth, because all of it takes CPU-hours; DISTSIM_SWEEP=all asks for that.
+// runs its first tenth, because all of it takes CPU-hours; DISTSIM_LEVEL=exhaustive asks for that.
 func seeds(t *testing.T, whole, sampled int) (from, to int) {
 	t.Helper()
-	if testlevel.Pick(t, false, false, true) && os.Getenv("DISTSIM_SWEEP") != "all" {
+	if testlevel.Pick(t, false, false, true) && testlevel.Current() < testlevel.Exhaustive {
 		whole /= 10
 	}
 	return sweep.Few(t, 1, whole, sampled)
