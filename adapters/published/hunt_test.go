@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"distsim/faults"
+	"distsim/internal/hunt"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/simtest"
@@ -18,7 +19,7 @@ func TestHunt(t *testing.T) {
 	t.Run(l.Name, func(t *testing.T) {
 		s := l.test(t, version)
 		if out := os.Getenv(OutVariable); out != "" {
-			t.Chdir(out)
+			hunt.StartDir = out // which gets the plans
 		}
 		simtest.Run(t, s.config, func(_ *testing.T, w *sim.World) { s.build(w) })
 	})

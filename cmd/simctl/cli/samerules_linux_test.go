@@ -13,6 +13,7 @@ import (
 
 	"distsim/cmd/simctl/internal/compose"
 	composefiles "distsim/cmd/simctl/internal/compose/project"
+	"distsim/internal/hunt"
 	"distsim/internal/hunt/engine"
 	"distsim/sim"
 	"distsim/sim/simtest"
@@ -77,6 +78,7 @@ func TestGoTestAndSimctlTestAgree(t *testing.T) {
 
 func runAsGoTest(t *testing.T, dir string) {
 	t.Chdir(dir)
+	hunt.StartDir = dir // which has the plans and known causes
 	p, err := composefiles.Load(composefiles.Request{Dir: dir})
 	if err != nil {
 		t.Fatal(err)

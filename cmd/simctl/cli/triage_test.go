@@ -34,14 +34,14 @@ func TestSweepSimctlAndGoTestShrinkAlike(t *testing.T) {
 		return anonymousPlan(t, file)
 	}
 	want := shrunk(scenario)
-	seeds := regexp.MustCompile(`seeds: \{.*?\}\}, `) // which are not counted for a property that may be violated
+	seeds := regexp.MustCompile(`seeds: \{.*?\}\}, |, seal: \w+`) // seeds are not counted for a property that may be violated, and the seal covers them
 	goTest := exec.Command(binary, "-test.run=^"+test+"$")
 	goTest.Dir, goTest.Env = dir, append(os.Environ(), env[0], "SIM_SEED=1", "SIM_SHRINK=10s") // simctl's 10 million records
 	if out, err := goTest.CombinedOutput(); err == nil {
 		t.Fatalf("the go test passes:\n%s", out)
 	}
 	ofTest := anonymousPlan(t, filepath.Join(dir, "testdata", "sim", test, "seed-1-small.yaml"))
-	if seeds.ReplaceAllString(ofTest, "") != want {
+	if seeds.ReplaceAllString(ofTest, "") != seeds.ReplaceAllString(want, "") {
 		t.Errorf("go test wrote\n%s\nsimctl wrote\n%s", ofTest, want)
 	}
 	if got := shrunk("--test", pkg+"."+test); got != ofTest {

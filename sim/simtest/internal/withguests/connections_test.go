@@ -119,7 +119,7 @@ func TestReportsNameTheConnection(t *testing.T) {
 		{"reset", "", faults.ResetConnection{Connection: reply},
 			`"done p500" from n1 to c1 is lost, and its connection is reset`, []string{"the reply is lost", "PAY p500 comes twice"}},
 		{"drop", "", faults.DropConnection{Connection: reply},
-			`"done p500" from n1 to c1 is lost, and its connection is silently dropped for good`, []string{"operations-return"}},
+			`"done p500" from n1 to c1 is lost, and its connection is silently dropped for good`, []string{"PAY p500 comes twice"}}, // when TCP has given up
 		{"hang", "", faults.DropConnection{Connection: request, Acknowledged: true},
 			`"PAY p500" from c1 to n1 is lost, and its connection hangs for good, although TCP acknowledges`,
 			[]string{"operations-return", "a connection between c1 and n1 was dropped for good at 0.5"}},
