@@ -23,7 +23,7 @@ var adviceSources = []string{
 // onlyForGo are parts of the texts in them that need a Go test or a Go guest.
 var onlyForGo = []string{"Config.Faults lists none", "Config.Chaos or Config.Setup is set", "Config.RestWithin", "Config.Check", "Program.Image is empty", "its Program.State", "passed guest.Do", "guest.Do is called", "sim.Config.", "simtest.Porcupine", "no checker reads them",
 	"set Config.Judge, for", "the probe of Config.Live", "set Config.AtRest", "call env.Buggify", "Config.Regions", "Config.MaxOutage",
-	"say in Config.Live whether", "let Config.Faults crash or isolate", "let each client retry until", "put a faults.Upgrade"}
+	"say in Config.Live how many", "let Config.Faults crash or isolate", "let each client retry until", "put a faults.Upgrade"}
 
 func stringLiterals(t *testing.T, patterns []string) (all []string) {
 	root := os.DirFS(filepath.FromSlash("../.."))

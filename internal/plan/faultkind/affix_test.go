@@ -1,6 +1,7 @@
 package faultkind
 
 import (
+	"errors"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -15,6 +16,8 @@ var affixTest = regexp.MustCompile(`\b(Has|Cut|Trim|Contains|Index|Match|MustCom
 func TestNoCodeTestsAnAffix(t *testing.T) {
 	err := filepath.WalkDir("../../..", func(name string, entry fs.DirEntry, err error) error {
 		switch {
+		case errors.Is(err, fs.ErrNotExist): // a command of the manual has removed its folder meanwhile
+			return nil
 		case err != nil:
 			return err
 		case entry.Name() == ".git", entry.Name() == "testdata", entry.Name() == "faultkind":
