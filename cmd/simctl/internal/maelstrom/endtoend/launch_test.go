@@ -166,7 +166,7 @@ func TestBuildSettingsAndVariablesReachAGoProgram(t *testing.T) {
 		}
 		f.expect(oneEcho+"--bin echo", 1, `got "hello" back`, "-tags=payload", "-X=main.first=wrong pay")
 	}
-	f.expect("replay failures/echo-"+filepath.Base(f.dir)+"-1.yaml", 0, "Exact replay")
+	f.expect("DEFECT=exit replay failures/echo-"+filepath.Base(f.dir)+"-1.yaml", 0, "Exact replay")
 }
 
 func TestAPlanRunsNothingOutsideTheWorkingDirectory(t *testing.T) {

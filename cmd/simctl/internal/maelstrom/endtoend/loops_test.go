@@ -58,7 +58,7 @@ func TestSweepBusyLoopsOfOtherLanguagesAreHangs(t *testing.T) {
 		t.Fatalf("%v: %s", err, out)
 	}
 	const flags = "--time-limit 1"
-	solution{challenge: "1", flags: flags, bin: native}.isTooSlow(t, "busy loop")
-	solution{challenge: "1", flags: flags, bin: "testdata/maelstrom/quirks/spin.cjs"}.isTooSlow(t, "at awaitReady (spin.cjs:")
+	solution{challenge: "1", flags: flags, bin: native}.fails(t, false, "violates hang", "busy loop")
+	solution{challenge: "1", flags: flags, bin: "testdata/maelstrom/quirks/spin.cjs"}.fails(t, false, "violates hang", "at awaitReady (spin.cjs:")
 	looping("compute", "--node-count 1").isTooSlow(t, `loops.py", line `)
 }
