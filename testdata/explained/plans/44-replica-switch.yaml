@@ -14,4 +14,4 @@ workload:
   - {op: c2#2, put: {key: k1}, at: 1.049124939s}
   - {op: c2#3, put: {key: k2}, at: 1.428840072s}
   - {op: c2#4, get: {key: k2}, at: 1.428840072s}
-expect: {verdict: violated, properties: {sequential: violated}, near: {broken: 20, of: 73, distinct: true}, seeds: {broken: 3, of: 8, distinct: true, failed: [3, 7, 8], params: {nodes: 3, clients: 3, keys: 3, ops: 300}}, tested: [checker, property, witness, races, restart, "operation delete", "operation get", "operation put"], original: found.yaml, hash: 585f2ff472aa7a36, build: merged.exe, plan: ecbe56c57c862ac2}
+expect: {verdict: violated, properties: {sequential: violated}, causes: ["sequential: no common order"], near: {broken: 20, of: 73, distinct: true}, seeds: {broken: 0, of: 8, distinct: true, params: {nodes: 3, clients: 3, keys: 3, ops: 300}}, tested: [checker, property, witness, races, restart, "operation delete", "operation get", "operation put"], original: found.yaml, hash: 585f2ff472aa7a36, build: merged.exe, plan: ecbe56c57c862ac2, seal: 714c9044}
