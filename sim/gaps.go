@@ -1,9 +1,11 @@
 package sim
 
 import (
+	"reflect"
 	"slices"
 
 	"distsim/internal/kernel"
+	"distsim/internal/kernel/startup"
 )
 
 // A gap is a stretch of time in which no operation succeeds and no fault begins or ends. Package internal/check/outage
@@ -32,15 +34,25 @@ func (w *World) noteOutcome(client NodeID, index int, succeeded bool) {
 	}
 }
 
-// noteSearch notes that a client sends a message to a server, if it has no open operation and its last one has failed.
+// noteSearch notes that a client without an open operation sends a message to a server. That is a search if its last
+// operation has failed, unless it also sends such messages after a success, as it does with heartbeats.
 // The messages of a guest do not count, since its operating system sends some by itself.
-func (w *World) noteSearch(m *machine) {
-	g := &w.startup.Gap
+func (w *World) noteSearch(m *machine, msg Message) {
+	if m.log != nil || m.survivor != nil {
+		return
+	}
+	g, kind := &w.startup.Gap, startup.Routine{Client: uint32(m.id), Type: reflect.TypeOf(msg)}
 	index, failed := g.Failed[uint32(m.id)]
-	if !failed || m.open > 0 || m.log != nil || m.survivor != nil {
+	if !failed && m.answers > 0 {
+		g.Routines[kind] = true
+	}
+	if !failed || g.Routines[kind] {
 		return
 	}
 	s, known := g.Searches[index]
+	if known && g.Silence > 0 && int64(w.now)-s.Last > g.Silence {
+		return
+	}
 	if s.Last = int64(w.now); !known {
 		s.First = s.Last
 	}

@@ -60,7 +60,7 @@ func TestEveryCommitGetsTheSameSample(t *testing.T) {
 
 func TestOnlyAPassOfACommitIsRecorded(t *testing.T) {
 	c := newClone(t, map[string]string{"passed.txt": "good -\nbad -\n", "source": ""})
-	const record = `cd "$CI"/.. && source .ci/sections && cd "$OLDPWD" && echo >"$state/good.passed" && record_passes passed.txt good bad && cat passed.txt`
+	const record = `cd "$CI"/.. && source .ci/sections && cd "$OLDPWD" && echo >"$state/good.passed" && record_passes passed.txt "$(clean_commit passed.txt)" good bad && cat passed.txt`
 	c.append("source", "edited")
 	if got := c.run(record); got != "good -\nbad -\n" {
 		t.Errorf("with an uncommitted change: got %q", got)

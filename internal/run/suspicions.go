@@ -49,7 +49,7 @@ func (r *Result) TestSuspicions() doubt.List {
 // TakeSuspicions gives a rerun those of the first run, which was watched more closely. It is not part of the API.
 func (r *Result) TakeSuspicions(first *Result) { r.mistakes.Suspicions = first.mistakes.Suspicions }
 
-func (r *Result) confirmSuspicions() doubt.List {
+func (r *Result) confirmSuspicions() (notes doubt.List) {
 	for _, x := range experiments {
 		suspects := r.suspectsOf(x)
 		if len(suspects) == 0 {
@@ -59,14 +59,14 @@ func (r *Result) confirmSuspicions() doubt.List {
 		switch {
 		case !ended:
 			unended.Store(suspects[0].What, true)
-			return doubt.List{doubt.New(doubt.Note, "", "%s; an experiment on whether that matters did not end", suspects[0].What)}
+			notes.Add(doubt.New(doubt.Note, "", "%s; an experiment on whether that matters did not end", suspects[0].What))
 		case evidence == realWait:
 			return doubt.List{confirmed(slices.DeleteFunc(suspects, func(s source.Suspicion) bool { return s.Input != source.Wait }), evidence)}
 		case evidence != "":
 			return doubt.List{confirmed(suspects, evidence)}
 		}
 	}
-	return nil
+	return notes
 }
 
 // unended has the suspicions whose experiment has hung. Each further try could take as long, and keep another processor busy.

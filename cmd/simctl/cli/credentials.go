@@ -13,7 +13,7 @@ func isCredential(name, value string) bool {
 	if embedded.MatchString(value) {
 		return true
 	}
-	if len(value) < shortest || plainSetting.MatchString(name+"="+value) {
+	if entry := name + "=" + value; len(value) < shortest || plainSetting.MatchString(entry) || namesData.MatchString(entry) {
 		return false
 	}
 	return guests.NamesCredential(name) || joinedName.MatchString(name)
@@ -28,9 +28,11 @@ var (
 	// joinedName matches a name such as DBPASS, whose words nothing separates. BYPASS is none.
 	joinedName = lazyregexp.New(`(?i)(db|pg|sql|ssh|root|admin|user|redis|smtp|mail|ftp|ldap|key|store|require)(pass|pwd?)([^a-z]|$)|passw(or)?d|secret`)
 
-	// plainSetting matches a NAME=VALUE that is only about credentials, or names a key of data.
-	plainSetting = lazyregexp.New(`(?i)^[^=]*[_.-](file|path|dir|name|prefix|type|mode|method|scheme|provider|backend|algorithm|header|` +
+	// plainSetting matches a NAME=VALUE that is only about credentials.
+	plainSetting = lazyregexp.New(`(?i)^[^=]*[_.-](file|path|dir|name|prefix|type|mode|method|scheme|provider|backend|algorithm|` +
 		`ttl|timeout|expiry|lifetime|interval|length|enabled|count|limit|rate|size)=|` +
-		`^([^=]*_)?(sort|partition|shard|routing|cache|foreign|group|order|index|range|row|lock)_keys?=|` +
 		`^m(ax|in)_\w+=\d+$|^[^=]*=(true|false|none|(en|dis)abled|required|optional|(\d+(\.\d+)?(ns|us|ms|s|m|h))+)$`)
+
+	// namesData matches a NAME=VALUE whose value is the name of a header or of a key of data, and so is a word.
+	namesData = lazyregexp.New(`(?i)^([^=]*_)?(header|(sort|partition|shard|routing|cache|foreign|group|order|index|range|row|lock)_keys?)=[a-z_,-]{1,31}$`)
 )

@@ -82,6 +82,7 @@ func Start(w *sim.World, needs Needs, bound time.Duration) *Watch {
 	gap := &w.Internals().State().Gap
 	gap.Watch = func(served uint32) { x.measure(sim.NodeID(served)) }
 	gap.Failed, gap.Searches = map[uint32]int{}, map[int]startup.Sendings{}
+	gap.Routines, gap.Silence = map[startup.Routine]bool{}, int64(x.bound)
 	if bound > 0 {
 		x.fairness.served = map[int]time.Duration{}
 		w.AddInvariant(x)

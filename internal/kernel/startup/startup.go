@@ -3,6 +3,8 @@
 package startup
 
 import (
+	"reflect"
+
 	"fmt"
 	"time"
 
@@ -19,6 +21,14 @@ type Gap struct {
 	Server   uint32           // the sim.NodeID of the server whose message has led to the latest success, or 0
 	Failed   map[uint32]int   // by sim.NodeID: a client's latest failed operation since its last success, as an index of the history
 	Searches map[int]Sendings // by such an index: what the client has sent to servers between that operation and its next one
+	Routines map[Routine]bool // the messages that are no part of a search
+	Silence  int64            // a client that sends nothing for longer has ended its search; 0: no limit
+}
+
+// A Routine is a type of message that a client sends between operations even after a success.
+type Routine struct {
+	Client uint32
+	Type   reflect.Type
 }
 
 // Sendings are the times of the first and the last of some messages.

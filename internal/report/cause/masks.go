@@ -31,7 +31,11 @@ func Masked(name string, hide func(string) string) string {
 // hasMoreMasks reports whether a name differs from a stored one only in that it has masks for some gaps of that.
 func hasMoreMasks(name, stored string) bool {
 	masks, had := mask.FindAllString(name, -1), mask.FindAllString(stored, -1)
+	isNil := func(m string) bool { return m == "<nil>" } // as Go prints it, and no mask
+	if len(slices.DeleteFunc(slices.Clone(masks), isNil)) <= len(slices.DeleteFunc(slices.Clone(had), isNil)) {
+		return false
+	}
 	isLost := func(m string) bool { return !slices.Contains(masks, m) }
 	plain := func(text string) []string { return words.FindAllString(maskedWord.ReplaceAllString(text, gap), -1) }
-	return len(masks) > len(had) && !slices.ContainsFunc(had, isLost) && slices.Equal(plain(name), plain(stored))
+	return !slices.ContainsFunc(had, isLost) && slices.Equal(plain(name), plain(stored))
 }

@@ -23,3 +23,9 @@ func TestAStoredNameMatchesItsMaskedForm(t *testing.T) {
 		t.Errorf("got %q, want %q", got, name)
 	}
 }
+
+func TestNilIsNoMask(t *testing.T) {
+	if hasMoreMasks("check: got <nil> want …", "check: got … want …") {
+		t.Error("a known cause accepts another failure that prints nil")
+	}
+}

@@ -71,6 +71,23 @@ type visitor struct {
 	silent  bool          // it records nothing
 	rests   time.Duration // after an operation without an answer
 	seeks   bool          // after that rest it looks for a server that answers, and does not record that
+	beats   time.Duration // between the heartbeats of a rest, if any; one also follows each success
+	aborts  bool          // it sends a message before a rest
+}
+
+type beat struct{}
+
+func (v visitor) rest(p *sim.Proc) {
+	if v.aborts {
+		p.Send(p.Servers()[1], beat{})
+	}
+	pause := cmp.Or(v.beats, v.rests)
+	for left := v.rests; left > 0; left -= pause {
+		p.Sleep(pause)
+		if v.beats > 0 {
+			p.Send(p.Servers()[1], beat{})
+		}
+	}
 }
 
 func (v visitor) visit(p *sim.Proc) {
@@ -91,9 +108,12 @@ func (v visitor) visit(p *sim.Proc) {
 		} else if call.Unknown("no answer"); v.quits {
 			return
 		} else {
-			p.Sleep(v.rests)
+			v.rest(p)
 			for v.seeks && !ask() {
 			}
+		}
+		if v.beats > 0 {
+			p.Send(p.Servers()[1], beat{})
 		}
 		p.Sleep(10 * time.Millisecond)
 	}
@@ -153,6 +173,8 @@ func outageTests() map[string]outageTest {
 		"a line of three heirs":       {cfg: usual, servers: 5, heirs: heir{line: 3, waits: 250 * ms}, visitors: patient},
 		"a short search":              {cfg: scripted(crash, 0), servers: 3, heirs: heir{line: 3, waits: 250 * ms}, visitors: seeking},
 		"a rest after a failure":      {cfg: scripted(crash, 0), servers: 3, visitors: []visitor{{knocks: 30, tries: 1, rests: 3 * s}}},
+		"heartbeats in a rest":        {cfg: scripted(crash, 0), servers: 3, visitors: []visitor{{knocks: 30, tries: 1, rests: 3 * s, beats: 100 * ms}}},
+		"a rest between two messages": {cfg: scripted(crash, 0), servers: 3, visitors: []visitor{{knocks: 30, tries: 1, rests: 3 * s, aborts: true, seeks: true}}},
 		"a rest before a search":      {cfg: scripted(crash, 0), servers: 3, visitors: []visitor{{knocks: 30, tries: 1, rests: 3 * s, seeks: true}}},
 		"a value with a failover":     {cfg: scripted(crash, 3*s), varies: true, servers: 3, heirs: heir{line: 2, waits: 250 * ms}, visitors: patient},
 		"a value with drawn faults":   {cfg: usual, varies: true, servers: 3, heirs: heir{line: 3, waits: 250 * ms}, visitors: patient},
