@@ -75,17 +75,17 @@ type visitor struct {
 	aborts  bool          // it sends a message before a rest
 }
 
-type beat struct{}
+type keepalive struct{}
 
 func (v visitor) rest(p *sim.Proc) {
 	if v.aborts {
-		p.Send(p.Servers()[1], beat{})
+		p.Send(p.Servers()[1], keepalive{})
 	}
 	pause := cmp.Or(v.beats, v.rests)
 	for left := v.rests; left > 0; left -= pause {
 		p.Sleep(pause)
 		if v.beats > 0 {
-			p.Send(p.Servers()[1], beat{})
+			p.Send(p.Servers()[1], keepalive{})
 		}
 	}
 }
@@ -113,7 +113,7 @@ func (v visitor) visit(p *sim.Proc) {
 			}
 		}
 		if v.beats > 0 {
-			p.Send(p.Servers()[1], beat{})
+			p.Send(p.Servers()[1], keepalive{})
 		}
 		p.Sleep(10 * time.Millisecond)
 	}
