@@ -1,7 +1,7 @@
 package sim
 
 import (
-	"reflect"
+	"reflect" //simlint:allow reflect the type of a message is only a key of a map
 	"slices"
 
 	"distsim/internal/kernel"

@@ -3,9 +3,8 @@
 package startup
 
 import (
-	"reflect"
-
 	"fmt"
+	"reflect" //simlint:allow reflect the type of a message is only a key of a map
 	"time"
 
 	"distsim/internal/semantics"
