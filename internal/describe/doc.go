@@ -3,6 +3,7 @@
 //
 //   - transcript: every record, as simctl replay --trace prints them
 //   - story: a summary of a run in a few steps, and the headline of a violation
+//   - faultindex: when each fault began, took effect and ended; all that explain a run read their faults there
 //   - steps: records what each step received, sent and changed, by reflection
 //   - values: the fields of nodes and messages, as reports show them
 //   - causalslice: the records that led to a violation

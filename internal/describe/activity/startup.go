@@ -5,9 +5,9 @@ import (
 	"strings"
 	"time"
 
+	"distsim/internal/describe/faultindex"
 	"distsim/internal/guests/words"
 	"distsim/internal/lazyregexp"
-	"distsim/internal/plan/faultkind"
 	"distsim/sim"
 )
 
@@ -38,18 +38,11 @@ type startups struct {
 	firstFault uint64                // that disturbs anything; beyond the trace if there is none
 }
 
-// Disturbs reports whether a fault is an event for the programs, unlike a clock that is off or a stall that is armed from the start.
-func Disturbs(s sim.Struck) bool {
-	return !faultkind.Is(s.Kind, faultkind.Clock) && s.Kind != "stall"
-}
-
 func startupsOf(t *sim.Trace, net *traffic) *startups {
 	s := &startups{booted: map[life]sim.Time{}, ready: map[life]uint64{}, working: map[life]uint64{}, settled: map[sim.NodeID]uint64{},
 		stopped: map[sim.NodeID]uint64{}, firstFault: t.Len + 1}
-	for _, f := range t.Struck {
-		if Disturbs(f) {
-			s.firstFault = min(s.firstFault, f.Fault)
-		}
+	if f := faultindex.Of(t).First((*faultindex.Fault).Disturbs); f != nil {
+		s.firstFault = f.Fault
 	}
 	records := t.Records()
 	for i := range records {

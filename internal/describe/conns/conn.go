@@ -3,6 +3,7 @@ package conns
 import (
 	"slices"
 
+	"distsim/internal/describe/faultindex"
 	"distsim/internal/guests"
 	"distsim/sim"
 )
@@ -29,9 +30,9 @@ type Conn struct {
 	LastData    *sim.Record // the latest first transmission of data by either end; nil: there is none
 	Replaced    bool        // a later connection has its ports
 
-	ClientClosed, ServerClosed *sim.Record // the first FIN or RST that each has sent
-	EndArrived                 *sim.Record // at the client: the server's, or that of a fault
-	Dropped                    *sim.Struck // the fault that has made its segments vanish for good
+	ClientClosed, ServerClosed *sim.Record       // the first FIN or RST that each has sent
+	EndArrived                 *sim.Record       // at the client: the server's, or that of a fault
+	Dropped                    *faultindex.Fault // the fault that has made its segments vanish for good
 
 	switched  bool              // to TLS, or to a protocol that the decoder does not know
 	exchanges map[int]*Exchange // by their numbers

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"distsim/internal/describe/faultindex"
 	"distsim/internal/guests"
 	"distsim/internal/guests/words"
 	"distsim/sim"
@@ -238,8 +239,7 @@ func (n *Traffic) markLate() {
 
 // markDropped finds the connection of each such fault's packet. A fault without one has taken all connections between its nodes.
 func (n *Traffic) markDropped() {
-	for i := range n.trace.Struck {
-		f := &n.trace.Struck[i]
+	for _, f := range faultindex.Of(n.trace) {
 		if f.Kind != "drop_connection" {
 			continue
 		}
@@ -248,7 +248,7 @@ func (n *Traffic) markDropped() {
 			continue
 		}
 		for _, c := range n.Conns {
-			if slices.Contains(f.Nodes, c.Client.Node) && slices.Contains(f.Nodes, c.Server.Node) && c.silentSince(f.Fault) {
+			if f.Hits(c.Client.Node) && f.Hits(c.Server.Node) && c.silentSince(f.Fault) {
 				c.Dropped = cmp.Or(c.Dropped, f)
 			}
 		}

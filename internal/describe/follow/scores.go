@@ -6,6 +6,7 @@ import (
 
 	"distsim/internal/describe/activity"
 	"distsim/internal/describe/conns"
+	"distsim/internal/describe/faultindex"
 	"distsim/sim"
 )
 
@@ -109,7 +110,7 @@ func (f *follower) byFaults() {
 //	2.0s  n1 logs: renewal 10 failed
 func (f *follower) byErrors() {
 	const afterEach = 3
-	faults := slices.DeleteFunc(slices.Clone(f.trace.Struck), func(s sim.Struck) bool { return !activity.Disturbs(s) })
+	faults := faultindex.Of(f.trace).Where((*faultindex.Fault).Disturbs)
 	seen, due := map[line]bool{}, 0
 	for i, e := range f.events {
 		for len(faults) > 0 && faults[0].Fault < e.Seq {

@@ -32,18 +32,3 @@ func (t *Teller) Beliefs() []Belief {
 	}
 	return out
 }
-
-// Fault is one that struck in the run.
-type Fault struct {
-	sim.Struck
-	Ended uint64 // the record of its end; 0: it lasted as long as the run
-}
-
-// Faults lists those that struck, in the order in which they began.
-func (t *Teller) Faults() []Fault {
-	out := make([]Fault, len(t.faults))
-	for i, f := range t.faults {
-		out[i] = Fault{f.Struck, f.ended}
-	}
-	return out
-}

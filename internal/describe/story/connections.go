@@ -8,28 +8,18 @@ import (
 
 	"distsim/internal/describe/activity"
 	"distsim/internal/guests/words"
-	"distsim/internal/plan/faultkind"
 	"distsim/internal/text/phrase"
 	"distsim/sim"
 )
 
-// onConnection reports whether the fault is one that acts on single connections.
-func (f *fault) onConnection() bool { return faultkind.Is(f.Kind, faultkind.Connection) }
-
-// tookConnection reports whether it has found one.
-func (f *fault) tookConnection() bool { return f.onConnection() && len(f.Nodes) > 0 }
-
-// effect is the record at which a fault takes effect.
-func (f *fault) effect() uint64 { return cmp.Or(f.Send, f.Fault) }
-
 // taken tells a fault on a connection at the packet that it took, which may come long after its beginning.
 func (t *Teller) taken(f *fault) moment {
-	m := moment{seq: f.effect(), text: f.Words}
+	m := moment{seq: f.Effect(), text: f.Words}
 	if send := t.trace.At(f.Send); send != nil {
 		m.from, m.to, m.lost = send.From(), send.To(), f.Kind != "hold_connection"
 	}
-	if end := t.trace.At(f.ended); end != nil && f.Kind == "hold_connection" && f.tookConnection() {
-		m.note = "until " + phrase.Seconds(end.At)
+	if f.Ended != 0 && f.Kind == "hold_connection" && f.TookConnection() {
+		m.note = "until " + phrase.Seconds(f.EndedAt)
 	}
 	if send := t.trace.At(f.Send); send != nil {
 		text, request := activity.Packet(t.wholeRun(), send, t.keep...)
@@ -52,12 +42,9 @@ const nearby = 5 * time.Millisecond
 // connections are up to two faults that took a connection before the end of a story, which is its first moment. Those
 // that never heal come first, then those with most names of the violation, and then those closest to another of its moments.
 func (t *Teller) connections(moments []moment, suspect stretch) (told []moment) {
-	var took []*fault
-	for i := range t.faults {
-		if f := &t.faults[i]; f.tookConnection() && f.effect() <= moments[0].seq && !suspect.excludes(f) {
-			took = append(took, f)
-		}
-	}
+	took := t.faults.Where(func(f *fault) bool {
+		return f.TookConnection() && f.Effect() <= moments[0].seq && !suspect.excludes(f)
+	})
 	packets := slices.DeleteFunc(slices.Clone(moments), func(m moment) bool { return m.sent == 0 })
 	if len(packets) > 0 { // the bytes say which connections matter
 		moments = packets
@@ -98,12 +85,12 @@ func (t *Teller) cluesIn(m moment) (n int) {
 
 // distance is the time between the packet of a fault and the nearest of some moments on its nodes.
 func (t *Teller) distance(f *fault, moments []moment) sim.Time {
-	at, least := t.trace.At(t.taken(f).seq).At, sim.Never
+	at, least := f.EffectAt, sim.Never
 	for _, m := range moments {
-		if r := t.trace.At(m.seq); r != nil && m.text != "" && slices.Contains(f.Nodes, r.Node) {
+		if r := t.trace.At(m.seq); r != nil && m.text != "" && f.Hits(r.Node) {
 			least = min(least, max(r.At-at, at-r.At))
 		}
-		if r := t.trace.At(m.sent); r != nil && slices.Contains(f.Nodes, r.Node) {
+		if r := t.trace.At(m.sent); r != nil && f.Hits(r.Node) {
 			least = min(least, max(r.At-at, at-r.At))
 		}
 	}

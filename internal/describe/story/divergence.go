@@ -28,19 +28,19 @@ func (t *Teller) divergence(v sim.Violation) []moment {
 	}
 	own := acks[i]
 	for _, f := range slices.Backward(t.faults) {
-		if f.Fault > own.seq || f.ended == 0 || f.ended > v.Seq || !t.cutsOff(own.server, &f) {
+		if f.Fault > own.seq || !f.EndedBy(v.Seq) || !t.cutsOff(own.server, f) {
 			continue
 		}
-		ours := slices.ContainsFunc(acks, func(a ack) bool { return a.server == own.server && f.inForce(a.seq) })
+		ours := slices.ContainsFunc(acks, func(a ack) bool { return a.server == own.server && f.InForce(a.seq) })
 		theirs := slices.DeleteFunc(slices.Clone(acks), func(a ack) bool {
-			return !f.inForce(a.seq) || !t.separates(&f, own.server, a.server)
+			return !f.InForce(a.seq) || !t.separates(f, own.server, a.server)
 		})
 		if !ours || len(theirs) == 0 {
 			continue
 		}
 		sameKey := slices.IndexFunc(theirs, func(a ack) bool { return keyOf(a.call) == keyOf(own.call) })
-		healing := moment{seq: f.ended, text: "the partition heals", weight: named}
-		cut := t.struck(&f, "")
+		healing := moment{seq: f.Ended, text: "the partition heals", weight: named}
+		cut := t.struck(f, "")
 		cut.weight = named
 		return []moment{cut, own.moment(), theirs[max(sameKey, 0)].moment(), healing}
 	}

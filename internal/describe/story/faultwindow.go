@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"distsim/internal/describe/activity"
 	"distsim/internal/guests/guesttrace"
 	"distsim/sim"
 )
@@ -17,7 +16,7 @@ type stretch struct {
 
 // excludes reports whether a fault had no effect in a known stretch. Stalls and wrong clocks may last the whole run.
 func (s stretch) excludes(f *fault) bool {
-	return len(s.faults) > 0 && activity.Disturbs(f.Struck) && !slices.Contains(s.faults, f)
+	return len(s.faults) > 0 && f.Disturbs() && !slices.Contains(s.faults, f)
 }
 
 // suspectStretch is the one in the evidence of a violation. Without that, a failure to recover from many faults
@@ -48,18 +47,13 @@ func (t *Teller) lastSuccess(v sim.Violation) sim.Time {
 }
 
 // effective lists the faults up to a record that had an effect between two instants, the latest first.
-func (t *Teller) effective(end uint64, from, to sim.Time) (faults []*fault) {
-	for i := range t.faults {
-		f := &t.faults[i]
-		began, healed := t.trace.At(f.effect()), t.trace.At(f.ended)
-		if began == nil || began.Seq > end || !activity.Disturbs(f.Struck) || f.onConnection() && !f.tookConnection() {
-			continue
-		}
-		if began.At <= to && (began.At >= from || healed != nil && healed.At > from) {
-			faults = append(faults, f)
-		}
-	}
-	slices.SortStableFunc(faults, func(a, b *fault) int { return cmp.Compare(b.effect(), a.effect()) })
+func (t *Teller) effective(end uint64, from, to sim.Time) []*fault {
+	faults := t.faults.Where(func(f *fault) bool {
+		missed := f.OnConnection() && !f.TookConnection()
+		overlaps := f.EffectAt <= to && (f.EffectAt >= from || f.EndedAt > from)
+		return f.Effect() <= end && f.Disturbs() && !missed && overlaps
+	})
+	slices.SortStableFunc(faults, func(a, b *fault) int { return cmp.Compare(b.Effect(), a.Effect()) })
 	return faults
 }
 
@@ -67,10 +61,10 @@ func (t *Teller) effective(end uint64, from, to sim.Time) (faults []*fault) {
 // connections are chosen separately, but a failure to recover always has its last fault, of whatever kind.
 func (t *Teller) withSuspects(moments []moment, v sim.Violation, s stretch) []moment {
 	moments = slices.DeleteFunc(moments, func(m moment) bool {
-		i := t.faultOf(m.seq)
-		return i >= 0 && m.weight < evidence && s.excludes(&t.faults[i])
+		f := t.faults.At(m.seq)
+		return f != nil && m.weight < evidence && s.excludes(f)
 	})
-	others := slices.DeleteFunc(slices.Clone(s.faults), (*fault).onConnection)
+	others := slices.DeleteFunc(slices.Clone(s.faults), (*fault).OnConnection)
 	for _, f := range others[:min(len(others), fewFaults)] {
 		moments = append(moments, t.weighted(f, interruption))
 	}

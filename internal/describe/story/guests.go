@@ -86,7 +86,9 @@ func (t *Teller) ofGuests(v sim.Violation, ops []history.Op, most int, why causa
 }
 
 // isDecisiveFault reports whether a moment of a trail is a fault that explains the violation.
-func (t *Teller) isDecisiveFault(m moment) bool { return m.weight == decisive && t.faultOf(m.seq) >= 0 }
+func (t *Teller) isDecisiveFault(m moment) bool {
+	return m.weight == decisive && t.faults.At(m.seq) != nil
+}
 
 // failingNodes are those whose own process has failed, as by a panic; nil for other violations.
 func failingNodes(v sim.Violation, ops []history.Op) []sim.NodeID {
@@ -134,17 +136,16 @@ const fewFaults = 3
 // lastFaults are the latest before a record, but for those on connections. They outweigh log lines if the run has as
 // few as most shrunk plans, except for a slow disk that has only led up to another fault.
 func (t *Teller) lastFaults(end uint64) (moments []moment) {
-	for i := len(t.faults) - 1; i >= 0 && len(moments) < fewFaults; i-- {
-		f := &t.faults[i]
-		if f.Fault > end || f.onConnection() || f.Kind == "stall" || len(t.faults) > fewFaults && f.disturbsClock() {
-			continue
+	few := len(t.faults) <= fewFaults
+	told := t.faults.Where(func(f *fault) bool {
+		return f.Fault <= end && !f.OnConnection() && (f.Disturbs() || few && f.OnClock())
+	})
+	for _, f := range slices.Backward(told[max(len(told)-fewFaults, 0):]) {
+		weight := nextFault
+		if few && (f.Kind != "disk_stall" || len(moments) == 0) {
+			weight = mainFault
 		}
-		m := t.struck(f, "")
-		m.weight = nextFault
-		if len(t.faults) <= fewFaults && (f.Kind != "disk_stall" || len(moments) == 0) {
-			m.weight = mainFault
-		}
-		moments = append(moments, m)
+		moments = append(moments, t.weighted(f, weight))
 	}
 	return moments
 }
@@ -222,13 +223,13 @@ func (t *Teller) withRestarts(moments []moment, failing []sim.NodeID) (out []mom
 // lossyRestart is the first boot before end of a node whose writes the fault at a record has erased, or nil.
 // If some nodes fail, their own boots come first, and that of another counts only if its messages reach a failing process.
 func (t *Teller) lossyRestart(fault, end uint64, failing []sim.NodeID) (other *sim.Record) {
-	i := t.faultOf(fault)
-	if i < 0 || t.faults[i].Kind != "crash" {
+	f := t.faults.At(fault)
+	if f == nil || f.Kind != "crash" {
 		return nil
 	}
 	lossy := map[sim.NodeID]bool{}
 	for _, e := range t.trace.Erased {
-		if f, crash := &t.faults[i], t.trace.At(e.Crash); crash != nil && f.inForce(crash.Seq) && slices.Contains(f.Nodes, crash.Node) {
+		if crash := t.trace.At(e.Crash); crash != nil && f.InForce(crash.Seq) && f.Hits(crash.Node) {
 			lossy[crash.Node] = true
 		}
 	}

@@ -12,16 +12,14 @@ import (
 // faults did to whom led, who took over, and what the old leader could still do.
 func (t *Teller) Holds(promises int) *Story {
 	moments := []moment{t.outcome(promises)}
-	for i := range t.faults {
-		if f := &t.faults[i]; len(moments) < mostSteps-2 {
+	for _, f := range t.faults {
+		if len(moments) < mostSteps-2 {
 			moments = append(moments, t.survived(f)...)
 		}
 	}
-	for i := range t.faults { // none hit a leader: the first ones, then
+	for _, f := range t.faults { // none hit a leader: the first ones, then
 		if len(moments) < 3 {
-			m := t.struck(&t.faults[i], "")
-			m.weight = context
-			moments = append(moments, m)
+			moments = append(moments, t.weighted(f, context))
 		}
 	}
 	if len(t.faults) == 0 {
@@ -57,7 +55,7 @@ func (t *Teller) survived(f *fault) []moment {
 	}
 	old := t.servers[i]
 	next, seq := t.cast.successor(old, f.Fault)
-	if next == 0 || f.ended != 0 && seq > f.ended {
+	if next == 0 || f.EndedBy(seq-1) {
 		return nil
 	}
 	struck, takes := t.struck(f, ""), t.event(seq, "")
@@ -74,7 +72,7 @@ func (t *Teller) survived(f *fault) []moment {
 
 // hit reports whether a fault was aimed at a server, or put a wall between it and another.
 func (t *Teller) hit(id sim.NodeID, f *fault) bool {
-	return slices.Contains(f.Nodes, id) || t.cutsOff(id, f)
+	return f.Hits(id) || t.cutsOff(id, f)
 }
 
 // cutsOff reports whether a fault cut a link from a node to a server.

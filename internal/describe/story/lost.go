@@ -101,8 +101,8 @@ func original(r *sim.Record) uint64 { return r.Message() - uint64(r.Copy) }
 func (t *Teller) loss(r *sim.Record) moment {
 	m := moment{seq: r.Seq, from: r.From(), to: r.To(), lost: true, weight: evidence}
 	m.text = fmt.Sprintf("a message from %v to %v is lost: %s", m.from, m.to, t.quote(r))
-	if f := t.behind(r); f >= 0 {
-		m.note = t.faults[f].Words
+	if f := t.behind(r); f != nil {
+		m.note = f.Words
 	}
 	return m
 }

@@ -286,7 +286,7 @@ func (t *Teller) answeredBy(op history.Op) sim.NodeID {
 // struck is a fault, at the instant when it took hold, and what it made a machine forget
 // about the subject.
 func (t *Teller) struck(f *fault, subject string) moment {
-	if f.onConnection() {
+	if f.OnConnection() {
 		return t.taken(f)
 	}
 	m := moment{seq: f.Fault, text: f.Words}
@@ -307,15 +307,15 @@ func (t *Teller) struck(f *fault, subject string) moment {
 		notes = append(notes, m.note)
 	}
 	switch {
-	case f.lasts > 0 && faultkind.Is(f.Kind, faultkind.Replaces): // which are not undone
-		notes = append(notes, "down for "+span(f.lasts))
-	case f.lasts > 0 && f.Kind == "straggler" && strings.HasSuffix(f.Words, "held back"):
+	case f.Lasts() > 0 && faultkind.Is(f.Kind, faultkind.Replaces): // which are not undone
+		notes = append(notes, "down for "+span(f.Lasts()))
+	case f.Lasts() > 0 && f.Kind == "straggler" && strings.HasSuffix(f.Words, "held back"):
 		notes = append(notes, t.held(f))
-	case f.lasts > 0:
-		notes = append(notes, "for "+span(f.lasts))
+	case f.Lasts() > 0:
+		notes = append(notes, "for "+span(f.Lasts()))
 	}
 	if len(f.Nodes) == 1 && t.trace.At(f.Fault+1) != nil {
-		if gone := t.forgotten(f.Nodes[0], f.Fault, subject); gone != "" && f.stops() {
+		if gone := t.forgotten(f.Nodes[0], f.Fault, subject); gone != "" && f.Stops() {
 			notes = append(notes, "and forgets "+gone)
 		}
 	}
@@ -325,7 +325,7 @@ func (t *Teller) struck(f *fault, subject string) moment {
 
 // held says for how long a straggler holds its message, which may be sent long after the fault has begun.
 func (t *Teller) held(f *fault) string {
-	end := t.trace.At(f.ended)
+	end := t.trace.At(f.Ended)
 	var sends []*sim.Record
 	for r := end; r != nil && r.At == end.At; r = t.trace.At(r.Seq + 1) {
 		if send := t.trace.At(r.Cause); (r.Kind == sim.KindDeliver || r.Kind == sim.KindMiss) && send != nil && send.Due < r.At {
@@ -333,12 +333,12 @@ func (t *Teller) held(f *fault) string {
 		}
 	}
 	if len(sends) != 1 || !strings.HasSuffix(f.Words, " is held back") {
-		return "for up to " + span(f.lasts)
+		return "for up to " + span(f.Lasts())
 	}
-	if took := span(time.Duration(end.At - sends[0].At)); took != span(f.lasts) {
+	if took := span(time.Duration(end.At - sends[0].At)); took != span(f.Lasts()) {
 		return fmt.Sprintf("sent at %s, it takes %s", phrase.Seconds(sends[0].At), took)
 	}
-	return "for " + span(f.lasts)
+	return "for " + span(f.Lasts())
 }
 
 // span prints a duration to three digits or so.

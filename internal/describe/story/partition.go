@@ -246,7 +246,7 @@ func (t *Teller) shape(f *fault) string {
 // reachAll is a clause about the nodes that keep all their links when a partition begins, if any.
 func (t *Teller) reachAll(f *fault, sides int) string {
 	now := t.linksAt(f.Fault)
-	ids := now.ids(now.where(func(i int) bool { return now.intact(i) && !slices.Contains(f.Nodes, now.nodes[i]) }))
+	ids := now.ids(now.where(func(i int) bool { return now.intact(i) && !f.Hits(now.nodes[i]) }))
 	if len(ids) == 0 {
 		return ""
 	}

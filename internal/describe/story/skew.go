@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"distsim/internal/describe/faultindex"
 	"distsim/internal/lazyregexp"
 	"distsim/sim"
 	"distsim/sim/history"
@@ -14,7 +15,7 @@ import (
 // most shrunk ones. A why-slice cannot lead to them, because a trace does not record the reads of clocks.
 func (t *Teller) withSkew(told []moment) []moment {
 	end := slices.IndexFunc(told, func(m moment) bool { return m.impossible })
-	others := slices.DeleteFunc(slices.Clone(t.faults), func(f fault) bool { return f.disturbsClock() })
+	others := slices.DeleteFunc(slices.Clone(t.faults), (*fault).OnClock)
 	if end < 0 || t.guests || len(others) > fewFaults { // guests have lastFaults
 		return told
 	}
@@ -36,14 +37,14 @@ func (t *Teller) withSkew(told []moment) []moment {
 }
 
 // clockFaults are those before a record, grouped by the instant at which they begin.
-func (t *Teller) clockFaults(end uint64) (groups [][]fault) {
+func (t *Teller) clockFaults(end uint64) (groups []faultindex.Index) {
 	latest := sim.Never
 	for _, f := range t.faults {
-		if !f.disturbsClock() || f.Fault >= end {
+		if !f.OnClock() || f.Fault >= end {
 			continue
 		}
-		if at := t.trace.At(f.Fault).At; at != latest {
-			groups, latest = append(groups, nil), at
+		if f.BeganAt != latest {
+			groups, latest = append(groups, nil), f.BeganAt
 		}
 		groups[len(groups)-1] = append(groups[len(groups)-1], f)
 	}
@@ -51,22 +52,19 @@ func (t *Teller) clockFaults(end uint64) (groups [][]fault) {
 }
 
 // skew is one moment for a group of clock faults. The readings of its step have the amounts.
-func (t *Teller) skew(group []fault) moment {
-	last := &group[len(group)-1]
+func (t *Teller) skew(group faultindex.Index) moment {
+	last := group[len(group)-1]
 	if len(group) == 1 {
 		return t.struck(last, "")
 	}
-	var nodes []sim.NodeID
-	for _, f := range group {
-		nodes = append(nodes, f.Nodes...)
-	}
+	nodes := group.Nodes()
 	slices.Sort(nodes)
 	return moment{seq: last.Fault, text: fmt.Sprintf("clock skew begins on %s", people(slices.Compact(nodes))), note: fmt.Sprintf("%d faults", len(group))}
 }
 
 func (t *Teller) isClockFault(m moment) bool {
-	i := t.faultOf(m.seq)
-	return i >= 0 && t.faults[i].disturbsClock() && !m.impossible
+	f := t.faults.At(m.seq)
+	return f != nil && f.OnClock() && !m.impossible
 }
 
 // blamesClock reports whether a moment is a clock fault that does more than fill up a story, and needs the readings of the clocks.

@@ -13,8 +13,7 @@ import (
 // moment is the end of the story.
 func (t *Teller) withDelays(moments []moment) []moment {
 	end := moments[0].seq
-	for i := len(t.faults) - 1; i >= 0; i-- {
-		f := &t.faults[i]
+	for _, f := range slices.Backward(t.faults) {
 		if f.Kind != "stall" {
 			continue
 		}
@@ -55,7 +54,7 @@ func (t *Teller) delay(f *fault, end uint64) (told []moment) {
 	for seq := end; seq > f.Fault; seq-- {
 		r := t.trace.At(seq)
 		d, ok := guesttrace.DelayOf(r)
-		if !ok || !f.inForce(seq) || !slices.Contains(f.Nodes, r.Node) {
+		if !ok || !f.InForce(seq) || !f.Hits(r.Node) {
 			continue
 		}
 		m := moment{seq: seq, text: fmt.Sprintf("a %s of %v stalls at %s", d.Noun(), r.Node, printable(d.Place())), weight: interruption}
@@ -63,9 +62,8 @@ func (t *Teller) delay(f *fault, end uint64) (told []moment) {
 			m.note = "for " + span(d.For)
 		}
 		if crash := t.nextCrash(r); crash != nil && crash.Fault < end {
-			c := t.struck(crash, "")
-			c.weight = interruption
-			if t.trace.At(crash.Fault).At <= r.At+sim.Time(d.For) {
+			c := t.weighted(crash, interruption)
+			if crash.BeganAt <= r.At+sim.Time(d.For) {
 				return []moment{m, c}
 			}
 			if len(told) < 2 {
@@ -88,11 +86,5 @@ func (t *Teller) delay(f *fault, end uint64) (told []moment) {
 
 // nextCrash is the fault that crashes the node of a record after it, or nil.
 func (t *Teller) nextCrash(r *sim.Record) *fault {
-	for i := range t.faults {
-		f := &t.faults[i]
-		if f.Kind == "crash" && f.Fault > r.Seq && slices.Contains(f.Nodes, r.Node) {
-			return f
-		}
-	}
-	return nil
+	return t.faults.First(func(f *fault) bool { return f.Kind == "crash" && f.Fault > r.Seq && f.Hits(r.Node) })
 }

@@ -40,7 +40,7 @@ func TestTheStallOfAShrunkPlanIsToldBeforeFurtherEvidence(t *testing.T) {
 			trace.Add(sim.Record{Core: sim.Core{Kind: sim.KindLog}, Text: map[int]string{6: "goroutine 1 stalls at apply.go:7 for 10ms"}[i]})
 			moments = append(moments, moment{seq: trace.Len, text: strconv.Itoa(i), weight: weight})
 		}
-		teller := &Teller{trace: trace, faults: make([]fault, faults)}
+		teller := &Teller{trace: trace, faults: make([]*fault, faults)}
 		told := slices.ContainsFunc(chosen(teller.withRoomForAStall(moments)), func(m moment) bool { return m.seq == trace.Len })
 		if told != want {
 			t.Errorf("with %d faults the delay is told: %t", faults, told)

@@ -1,24 +1,22 @@
 package story
 
 import (
-	"slices"
 	"strings"
 
-	"distsim/sim"
+	"distsim/internal/describe/faultindex"
 )
 
 // livenessFaults is the step in which the liveness check injects its own faults, such as stopping
 // a minority. It has no text if the check injected none.
 func (t *Teller) livenessFaults() moment {
-	records := t.trace.Records()
-	phase := slices.IndexFunc(records, func(r sim.Record) bool { return r.Kind == sim.KindPhase && r.Text == "core" })
-	if phase < 0 {
+	check := faultindex.LivenessCheck(t.trace)
+	if check == 0 {
 		return moment{}
 	}
 	m := moment{note: "this lasts until the check ends", weight: named}
 	var words []string
 	for _, f := range t.faults {
-		if f.Fault > records[phase].Seq {
+		if f.Fault > check {
 			m.seq, words = f.Fault, append(words, f.Words)
 		}
 	}

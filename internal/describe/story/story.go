@@ -5,6 +5,7 @@ import (
 
 	"distsim/internal/describe/activity"
 	"distsim/internal/describe/causalslice"
+	"distsim/internal/describe/faultindex"
 	"distsim/internal/describe/nodenames"
 	"distsim/internal/describe/wallclock"
 	"distsim/internal/guests/guesttrace"
@@ -64,7 +65,7 @@ type Teller struct {
 	guests           bool     // some of them are guests
 	index            *causalslice.Index
 	cast             *cast
-	faults           []fault
+	faults           faultindex.Index
 	logs             map[uint64]string // log lines, by the step that wrote them
 	consoles         bool              // the nodes are programs that talk on their standard streams
 	dropped          map[uint64]bool   // see droppedMessages; nil until needed
@@ -83,7 +84,7 @@ type Teller struct {
 func New(trace *sim.Trace, servers, clients []sim.NodeID) *Teller {
 	clients = guesttrace.Involved(trace, clients)
 	t := &Teller{trace: trace, servers: servers, clients: clients, machines: names(slices.Concat(servers, clients)), index: causalslice.NewIndex(trace),
-		cast: newCast(trace), faults: faultsOf(trace), logs: map[uint64]string{}, guests: guesttrace.HasGuests(trace), consoles: guesttrace.HasConsoles(trace)}
+		cast: newCast(trace), faults: faultindex.Of(trace), logs: map[uint64]string{}, guests: guesttrace.HasGuests(trace), consoles: guesttrace.HasConsoles(trace)}
 	t.names = nodenames.Of(trace)
 	t.replicas = guesttrace.ReplicaChanges(trace)
 	t.wall = wallclock.Of(trace)
@@ -101,11 +102,9 @@ func New(trace *sim.Trace, servers, clients []sim.NodeID) *Teller {
 // Event tells one step of the run, and what else matters about it. subject is the lock, key or
 // transaction that it is told for; "": any.
 func (t *Teller) Event(record uint64, subject string) (text, note string) {
-	for i := range t.faults {
-		if f := &t.faults[i]; f.Fault == record {
-			m := t.struck(f, subject)
-			return t.names.In(capital(m.text)), t.names.In(m.note)
-		}
+	if f := t.faults.At(record); f != nil {
+		m := t.struck(f, subject)
+		return t.names.In(capital(m.text)), t.names.In(m.note)
 	}
 	m := t.event(record, subject)
 	if t.replicaChangeAt(record) != nil {

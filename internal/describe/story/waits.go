@@ -64,8 +64,8 @@ func (t *Teller) waits(v sim.Violation) (chain []Wait, faults []moment, halfOpen
 			continue
 		}
 		lasting := slices.Contains([]facts.Claim{facts.Unanswered, facts.NoData, facts.Down}, w.Proof.Claim)
-		if i := t.faultOf(w.Fault); i >= 0 && (lasting || !suspect.excludes(&t.faults[i])) {
-			m := t.weighted(&t.faults[i], final-1)
+		if f := t.faults.At(w.Fault); f != nil && (lasting || !suspect.excludes(f)) {
+			m := t.weighted(f, final-1)
 			faults = append(slices.DeleteFunc(faults, func(x moment) bool { return x.seq == m.seq }), m)
 		}
 	}

@@ -20,27 +20,18 @@ func (t *Teller) wholeRun() []*activity.Event {
 
 // interrupted says what the one node that a fault stops was doing; "" if nothing, or if it is no guest.
 func (t *Teller) interrupted(f *fault) string {
-	if !t.guests || len(f.Nodes) != 1 || !f.interrupts() {
+	if !t.guests || len(f.Nodes) != 1 || !faultkind.Is(f.Kind, faultkind.Interrupts) {
 		return ""
 	}
 	return activity.Doing(t.trace, t.wholeRun(), f.Nodes[0], t.trace.At(f.Fault))
 }
 
-// endsProcess reports whether a fault stops its nodes, or asks them to end.
-func (f *fault) endsProcess() bool { return faultkind.Is(f.Kind, faultkind.Stops|faultkind.Signals) }
-
-// interrupts reports whether the effect of a fault depends on what its node is in the middle of.
-func (f *fault) interrupts() bool { return faultkind.Is(f.Kind, faultkind.Interrupts) }
-
 // stoppedBy is the fault whose beginning has crashed a node at a record, or nil.
 func (t *Teller) stoppedBy(crash *sim.Record) *fault {
-	for i := range t.faults {
-		f := &t.faults[i]
-		if f.endsProcess() && t.trace.At(f.Fault).At == crash.At && slices.Contains(f.Nodes, crash.Node) {
-			return f
-		}
-	}
-	return nil
+	return t.faults.First(func(f *fault) bool {
+		endsProcess := faultkind.Is(f.Kind, faultkind.Stops|faultkind.Signals)
+		return endsProcess && f.BeganAt == crash.At && f.Hits(crash.Node)
+	})
 }
 
 // firstWords is the line that a guest logs in the step of its restart, unless every boot logs it.
@@ -86,11 +77,11 @@ func (t *Teller) hasGroups(leaders []sim.NodeID, seq uint64) bool {
 	if len(leaders) > 2 || !slices.ContainsFunc(leaders, func(id sim.NodeID) bool { return !fromStart(id) }) {
 		return true
 	}
-	first := slices.IndexFunc(t.faults, func(f fault) bool { return activity.Disturbs(f.Struck) })
-	if first < 0 || t.faults[first].Fault > seq {
+	first := t.faults.First((*fault).Disturbs)
+	if first == nil || first.Fault > seq {
 		return false
 	}
-	calm := t.faults[first].Fault - 1
+	calm := first.Fault - 1
 	before := slices.DeleteFunc(slices.Clone(t.servers), func(id sim.NodeID) bool { return !t.cast.at(id, calm).leads() })
 	return len(before) > 1
 }

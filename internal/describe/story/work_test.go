@@ -86,7 +86,7 @@ func TestWhichFaultsInterruptAGuest(t *testing.T) {
 			s.Fault(tracetest.Either(given("it interrupts"), kind, "partition"), nodes...)
 			teller := New(s.Trace(), []sim.NodeID{n1, n2}, nil)
 			teller.guests = given("the node is a guest")
-			return teller.interrupted(&teller.faults[0])
+			return teller.interrupted(teller.faults[0])
 		})
 	}
 }
@@ -190,7 +190,7 @@ func TestSeveralLeadersAreNormal(t *testing.T) {
 		}
 		teller := &Teller{servers: servers, cast: &cast{scenes: scenes}}
 		if c.fault != 0 {
-			teller.faults = []fault{{Struck: sim.Struck{Fault: c.fault, Kind: "partition"}}}
+			teller.faults = []*fault{{Struck: sim.Struck{Fault: c.fault, Kind: "partition"}}}
 		}
 		if got := teller.hasGroups(servers[:c.leaders], 10); got != c.want {
 			t.Errorf("%s: got %v", name, got)

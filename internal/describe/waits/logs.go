@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"distsim/internal/describe/activity"
+	"distsim/internal/describe/faultindex"
 	"distsim/internal/evidence"
 	"distsim/internal/guests/words"
 	"distsim/internal/text/phrase"
@@ -11,7 +12,7 @@ import (
 )
 
 // lastError quotes the last error that a node has logged since a fault, and its last line if that is another.
-func (c *chain) lastError(id sim.NodeID, f *sim.Struck) {
+func (c *chain) lastError(id sim.NodeID, f *faultindex.Fault) {
 	log := c.historyOf(id).log
 	if c.repeatedError(id) || len(log) == 0 {
 		return
@@ -21,7 +22,7 @@ func (c *chain) lastError(id sim.NodeID, f *sim.Struck) {
 	}
 	var told *activity.Entry
 	for _, e := range slices.Backward(log) {
-		if e.Last.At >= c.began(f) && activity.ReadsAsError(e.String()) {
+		if e.Last.At >= began(f) && activity.ReadsAsError(e.String()) {
 			told = e
 			const text = "%v logged its last error at %s: %s"
 			w := c.add(id, e.Last.At, "has logged an error", text, id, phrase.Seconds(e.Last.At), quoteError(e))
@@ -29,7 +30,7 @@ func (c *chain) lastError(id sim.NodeID, f *sim.Struck) {
 			break
 		}
 	}
-	if e := log[len(log)-1]; e != told && e.Last.At >= c.began(f) && e.Last.At <= c.old {
+	if e := log[len(log)-1]; e != told && e.Last.At >= began(f) && e.Last.At <= c.old {
 		line := words.Quote(e.String(), activity.LongestQuote)
 		w := c.add(id, e.Last.At, "has stopped logging", "%v logged its last line at %s: %s", id, phrase.Seconds(e.Last.At), line)
 		w.proves(evidence.Logged, e.Last)

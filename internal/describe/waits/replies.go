@@ -8,6 +8,7 @@ import (
 
 	"distsim/internal/describe/activity"
 	"distsim/internal/describe/conns"
+	"distsim/internal/describe/faultindex"
 	"distsim/internal/evidence"
 	"distsim/internal/guests"
 	"distsim/internal/guests/words"
@@ -46,7 +47,7 @@ func (c *chain) openConns(id sim.NodeID) (open []*connection) {
 type brokenConn struct {
 	text, key string // both complete "on a connection that"
 	at        sim.Time
-	fault     *sim.Struck
+	fault     *faultindex.Fault
 	unnoticed bool // the client's system does not know
 }
 
@@ -55,7 +56,7 @@ func (c *chain) broken(conn *connection) *brokenConn {
 	server, end := conn.Server.Node, c.endAfter(conn.Server.Node, conn.Accepted)
 	switch {
 	case conn.Dropped != nil && conn.EndArrived == nil:
-		at := c.began(conn.Dropped)
+		at := began(conn.Dropped)
 		return &brokenConn{"a fault dropped at " + phrase.Seconds(at), "was dropped", at, conn.Dropped, true}
 	case end != nil && conn.EndArrived == nil:
 		text := fmt.Sprintf("%v lost in its %s at %s", server, endName(end), phrase.Seconds(end.At))

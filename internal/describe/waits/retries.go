@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"distsim/internal/describe/activity"
 	"distsim/internal/describe/conns"
+	"distsim/internal/describe/faultindex"
 	"distsim/internal/evidence"
 	"distsim/internal/guests"
 	"distsim/internal/guests/words"
@@ -232,9 +232,9 @@ func (s *series) polls(same []attempt, since sim.Time) bool {
 //	4.5s  n1 crashes
 //	6.0s  n2 sends GET lease, and gets ERR not found
 func (c *chain) usual(s *series, like attempt) bool {
-	i := slices.IndexFunc(c.trace.Struck, activity.Disturbs)
-	return i >= 0 && like.fails() && slices.ContainsFunc(s.attempts, func(a attempt) bool {
-		early := a.request != nil && a.request.answered() && a.request.reply.Sent.Seq < c.trace.Struck[i].Fault
+	first := c.faults.First((*faultindex.Fault).Disturbs)
+	return first != nil && like.fails() && slices.ContainsFunc(s.attempts, func(a attempt) bool {
+		early := a.request != nil && a.request.answered() && a.request.reply.Sent.Seq < first.Fault
 		return early && a.outcome() == like.outcome()
 	})
 }

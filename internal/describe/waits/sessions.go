@@ -110,7 +110,7 @@ func (c *chain) tellOwner(w *Wait, conn *connection) {
 		w.extend("", "; %v lost that connection in its %s at %s", owner, endName(end), phrase.Seconds(end.At)).blame(c.faultOf(end))
 		c.rooted = true
 	case conn.Dropped != nil:
-		w.extend("", "; a fault dropped that connection at %s", phrase.Seconds(c.began(conn.Dropped))).blame(conn.Dropped)
+		w.extend("", "; a fault dropped that connection at %s", phrase.Seconds(began(conn.Dropped))).blame(conn.Dropped)
 		c.rooted = true
 	}
 }

@@ -8,6 +8,7 @@ import (
 
 	"distsim/internal/describe/activity"
 	"distsim/internal/describe/conns"
+	"distsim/internal/describe/faultindex"
 	"distsim/internal/evidence"
 	"distsim/internal/text/phrase"
 	"distsim/sim"
@@ -34,7 +35,7 @@ func (c *chain) symptoms(id sim.NodeID, stuck bool) bool {
 
 // silence tells which requests a node has stopped sending, and returns the fault before that. Unless the node is
 // known to be stuck, its silence must be more than a lack of work.
-func (c *chain) silence(id sim.NodeID, all []*series, stuck bool) (fault *sim.Struck) {
+func (c *chain) silence(id sim.NodeID, all []*series, stuck bool) (fault *faultindex.Fault) {
 	last, stopped := latest(all, telling), c.stopped(id, all)
 	quiet := last.conn != nil && !slices.ContainsFunc(all, c.goesOn)
 	gaveUp := quiet && c.gaveUp(id, last)
@@ -246,7 +247,7 @@ func beat(attempts []attempt) sim.Time {
 	return period(attempts)
 }
 
-func (c *chain) tellStopped(id sim.NodeID, s *series) *sim.Struck {
+func (c *chain) tellStopped(id sim.NodeID, s *series) *faultindex.Fault {
 	last := s.last()
 	x, at := last.request, last.sent().At
 	text := fmt.Sprintf("%v has not sent %s to %v since %s", id, repeated(s.attempts), s.server.Node, phrase.Seconds(at))
@@ -311,7 +312,7 @@ func (c *chain) tellRest(id sim.NodeID, all []*series) {
 }
 
 // tellLast tells the last request of a silent node, its last vain attempt to connect, and whether it has a connection.
-func (c *chain) tellLast(id sim.NodeID, all []*series) (fault *sim.Struck) {
+func (c *chain) tellLast(id sim.NodeID, all []*series) (fault *faultindex.Fault) {
 	asked := latest(all, func(a attempt) bool { return a.request != nil && telling(a) })
 	last, text := latest(all, telling), ""
 	if asked.conn != nil {
@@ -351,7 +352,7 @@ func sameAsLast(all []*series, last attempt) []attempt {
 }
 
 // fate says what became of an attempt, and which fault is behind that or came before it.
-func (c *chain) fate(id sim.NodeID, a attempt) (text string, fault *sim.Struck) {
+func (c *chain) fate(id sim.NodeID, a attempt) (text string, fault *faultindex.Fault) {
 	fault = c.faultBefore(id, a.sent().At)
 	b, conn := c.broken(a.conn), a.conn
 	switch outcome := a.outcome(); {
@@ -380,7 +381,7 @@ func (c *chain) fate(id sim.NodeID, a attempt) (text string, fault *sim.Struck) 
 }
 
 // unreadData tells of a reply that has long been waiting for a node, with no thread that would read it. It returns the fault before that.
-func (c *chain) unreadData(id sim.NodeID) *sim.Struck {
+func (c *chain) unreadData(id sim.NodeID) *faultindex.Fault {
 	for _, conn := range c.openConns(id) {
 		k := c.socket(conn, conn.Client)
 		if k.Unread == 0 || k.Reader != 0 || len(conn.requests) == 0 || c.deadlock {

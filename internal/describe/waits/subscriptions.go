@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"distsim/internal/describe/conns"
+	"distsim/internal/describe/faultindex"
 	"distsim/internal/evidence"
 	"distsim/sim"
 )
@@ -64,7 +65,7 @@ func (c *chain) halfOpenSubscription(id sim.NodeID) bool {
 }
 
 // endedSubscription looks for one that the node has not given up by itself, and returns the fault that has ended it.
-func (c *chain) endedSubscription(id sim.NodeID) (fault *sim.Struck, found bool) {
+func (c *chain) endedSubscription(id sim.NodeID) (fault *faultindex.Fault, found bool) {
 	for _, s := range c.lostSubscriptions(id) {
 		conn := s.conn
 		b := c.broken(conn)

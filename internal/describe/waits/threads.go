@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"distsim/internal/describe/faultindex"
 	"distsim/internal/evidence"
 	"distsim/internal/guests"
 	"distsim/internal/lazyregexp"
@@ -300,14 +301,14 @@ func (c *chain) throughMutex(id sim.NodeID, how step) bool {
 
 // baseline is the state of a node's running program as a fault was set, or nil. Without a fault it is the earliest one.
 // A fault on a connection takes effect later than that.
-func (c *chain) baseline(id sim.NodeID, f *sim.Struck) (*guests.State, sim.Time) {
+func (c *chain) baseline(id sim.NodeID, f *faultindex.Fault) (*guests.State, sim.Time) {
 	for i := range c.trace.Snapshots {
 		s := &c.trace.Snapshots[i]
 		state := s.Node(uint32(id))
 		complete := !s.Final && state != nil && !state.Partial
 		sinceFault := f == nil || s.Record >= f.Fault
 		if complete && sinceFault && s.Record > c.historyOf(id).boot.Seq {
-			if f != nil && sim.Time(s.At) > c.began(f) {
+			if f != nil && sim.Time(s.At) > began(f) {
 				return nil, 0
 			}
 			return state, sim.Time(s.At)
@@ -317,7 +318,7 @@ func (c *chain) baseline(id sim.NodeID, f *sim.Struck) (*guests.State, sim.Time)
 }
 
 // idleBefore reports whether some goroutine of a node waited at the same place as t when a fault began.
-func (c *chain) idleBefore(s *guests.State, t *guests.Thread, f *sim.Struck) bool {
+func (c *chain) idleBefore(s *guests.State, t *guests.Thread, f *faultindex.Fault) bool {
 	before, _ := c.baseline(sim.NodeID(s.ID), f)
 	alike := func(x guests.Thread) bool { return x.State == t.State && slices.Equal(x.Frames, t.Frames) }
 	return before != nil && slices.ContainsFunc(before.Threads, alike)
@@ -335,11 +336,11 @@ func outermost(t *guests.Thread) string {
 const starting = sim.Time(100 * time.Millisecond)
 
 // changedThreads tells how the threads of a stuck node differ from before a fault.
-func (c *chain) changedThreads(id sim.NodeID, f *sim.Struck) {
+func (c *chain) changedThreads(id sim.NodeID, f *faultindex.Fault) {
 	const most = 2
 	s := c.state(id)
 	if s != nil && s.Native {
-		c.mainThread(s, c.began(f))
+		c.mainThread(s, began(f))
 	}
 	before, then := c.baseline(id, f)
 	if s == nil || s.Partial || before == nil || f == nil || then-c.historyOf(id).boot.At < starting {
@@ -359,12 +360,12 @@ func (c *chain) changedThreads(id sim.NodeID, f *sim.Struck) {
 		places = append(places, t.Frames[0])
 		text, key := c.waitOf(s, t)
 		const sentence = "%s of %v %s%s; none did so at %s, before the fault"
-		c.add(id, c.began(f), key+inFunction(t), sentence, t.Name, id, text, place(t), phrase.Seconds(then)).showing(t)
+		c.add(id, began(f), key+inFunction(t), sentence, t.Name, id, text, place(t), phrase.Seconds(then)).showing(t)
 	}
 }
 
 // endedThreads names the oldest goroutines from before a fault whose functions no goroutine runs any more.
-func (c *chain) endedThreads(s, before *guests.State, then sim.Time, f *sim.Struck) {
+func (c *chain) endedThreads(s, before *guests.State, then sim.Time, f *faultindex.Fault) {
 	const most = 2
 	var gone []string
 	for i := range before.Threads {
@@ -381,7 +382,7 @@ func (c *chain) endedThreads(s, before *guests.State, then sim.Time, f *sim.Stru
 		}
 	}
 	if id := sim.NodeID(s.ID); len(gone) > 0 {
-		c.add(id, c.began(f), "no longer runs "+gone[0], "no goroutine of %v runs %s any more, as one did at %s, before the fault",
+		c.add(id, began(f), "no longer runs "+gone[0], "no goroutine of %v runs %s any more, as one did at %s, before the fault",
 			id, strings.Join(gone, " or "), phrase.Seconds(then)).proves(evidence.FunctionEnded, c.trace.At(f.Fault)).blame(f)
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"distsim/internal/describe/activity"
+	"distsim/internal/describe/faultindex"
 	"distsim/internal/evidence"
 	"distsim/internal/guests"
 	"distsim/internal/guests/guesttrace"
@@ -47,7 +48,7 @@ type chain struct {
 	calm      sim.Time // when the last fault began or healed
 	begun     sim.Time // of the operation that beyondOperation follows; a series without an attempt since then has ended
 	histories map[sim.NodeID]*history
-	healed    map[uint64]sim.Time // by the record of the fault
+	faults    faultindex.Index
 
 	deadlock bool // so no node but its own matters
 
@@ -146,7 +147,7 @@ func shortened(waits []Wait) []Wait {
 func newChain(t *sim.Trace, final *guests.Snapshot) *chain {
 	const longestPatience = sim.Time(10 * time.Second)
 	c := &chain{network: networkOf(t, final.Record), final: final, now: sim.Time(final.At),
-		histories: map[sim.NodeID]*history{}, healed: map[uint64]sim.Time{}, entered: map[sim.NodeID]bool{}}
+		histories: map[sim.NodeID]*history{}, faults: faultindex.Of(t), entered: map[sim.NodeID]bool{}}
 	c.told = told{nodes: map[sim.NodeID]bool{}, conns: map[*connection]bool{}, threads: map[*guests.Thread]bool{},
 		retries: map[*sim.Record]bool{}, errors: map[string]bool{}}
 	for i := range final.Record {
@@ -158,11 +159,8 @@ func newChain(t *sim.Trace, final *guests.Snapshot) *chain {
 			h.ends = append(h.ends, r)
 		case r.Kind == sim.KindInvoke || r.Kind == sim.KindReturn:
 			h.operations = append(h.operations, r)
-		case r.Kind == sim.KindFault:
+		case r.Kind == sim.KindFault || r.Kind == sim.KindHeal:
 			c.calm = r.At
-		case r.Kind == sim.KindHeal:
-			c.calm = r.At
-			c.healed[r.Cause] = r.At
 		case activity.Printed(r) && strings.TrimSpace(r.Text) != "" && !strings.HasPrefix(r.Text, "distsim: "):
 			h.printed(r)
 		}

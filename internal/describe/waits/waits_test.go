@@ -33,7 +33,7 @@ func TestFunctionThatAnotherCallerRunsHasNotEnded(t *testing.T) {
 	}
 	ended := func(now *guests.State) string {
 		crash := func(s *script) { s.Fault("crash", n2) }
-		return waitsAfter(crash, func(c *chain) { c.endedThreads(now, running("q.read"), 0, &c.trace.Struck[0]) })
+		return waitsAfter(crash, func(c *chain) { c.endedThreads(now, running("q.read"), 0, c.faults[0]) })
 	}
 	want(t, ended(running("q.reconnect")), "no goroutine of n1 runs q.read any more")
 	want(t, ended(running("q.read", "q.reconnect")), "!no goroutine")

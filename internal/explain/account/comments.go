@@ -61,7 +61,7 @@ func (x *index) comment(r *sim.Record) string {
 
 func (x *index) faultComment(i int) string {
 	f := x.faults[i]
-	if f.Struck.Fault > x.last {
+	if f.Fault > x.last {
 		return afterTheSteps
 	}
 	if x.silences(f) {
@@ -69,10 +69,10 @@ func (x *index) faultComment(i int) string {
 	}
 	text := ""
 	for n, seq := range x.steps {
-		if r := x.trace.At(seq); r.Kind == sim.KindCrash && x.step(r).Fault == f.Struck.Fault {
+		if r := x.trace.At(seq); r.Kind == sim.KindCrash && x.step(r).Fault == f.Fault {
 			return fmt.Sprintf("step %d", n+1)
 		}
-		if seq < f.Struck.Fault {
+		if seq < f.Fault {
 			text = fmt.Sprintf("after step %d", n+1)
 		}
 	}

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"distsim/internal/describe/story"
+	"distsim/internal/describe/faultindex"
 	"distsim/internal/text/english"
 	"distsim/sim"
 )
@@ -50,18 +50,18 @@ func (x *index) repeats(delivery *sim.Record) *sim.Record {
 
 // ordersSteps reports whether a fault is a pause in a plan that fixes the order of events. Any other plan has no such
 // pauses, so each of its faults counts, as in its outline.
-func (x *index) ordersSteps(f story.Fault) bool {
+func (x *index) ordersSteps(f *faultindex.Fault) bool {
 	return f.Kind == "pause" && len(x.result.Plan.Overrides) > 0
 }
 
 // silences reports whether a fault is a pause that only keeps nodes idle.
-func (x *index) silences(f story.Fault) bool {
+func (x *index) silences(f *faultindex.Fault) bool {
 	return x.ordersSteps(f) && !slices.ContainsFunc(f.Nodes, func(node sim.NodeID) bool { return x.holdsUp(f, node) })
 }
 
 // holdsUp reports whether a pause delays something that a node then does, other than a timer of its first step that is no timeout.
-func (x *index) holdsUp(f story.Fault, node sim.NodeID) bool {
-	later := x.callsAfter(node, f.Struck.Fault)
+func (x *index) holdsUp(f *faultindex.Fault, node sim.NodeID) bool {
+	later := x.callsAfter(node, f.Fault)
 	active := len(later) < len(x.calls[node])
 	end := x.trace.At(x.resumed(f))
 	if end == nil || end.Seq > x.end { // the violation may rest on a state that the pause has kept
@@ -77,15 +77,15 @@ func (x *index) holdsUp(f story.Fault, node sim.NodeID) bool {
 }
 
 // continues reports whether one pause begins before another of the same nodes has let them take a step.
-func (x *index) continues(next, f story.Fault) bool {
-	if !x.ordersSteps(f) || next.Kind != "pause" || next.Struck.Fault <= f.Struck.Fault || !slices.Equal(next.Nodes, f.Nodes) {
+func (x *index) continues(next, f *faultindex.Fault) bool {
+	if !x.ordersSteps(f) || next.Kind != "pause" || next.Fault <= f.Fault || !slices.Equal(next.Nodes, f.Nodes) {
 		return false
 	}
-	return f.Ended == 0 || next.Struck.Fault < f.Ended
+	return !f.EndedBy(next.Fault)
 }
 
 // resumed is the record that ends a fault, or the chain of pauses that it begins; 0 if none does.
-func (x *index) resumed(f story.Fault) uint64 {
+func (x *index) resumed(f *faultindex.Fault) uint64 {
 	if f.Kind != "pause" {
 		return f.Ended
 	}
@@ -98,15 +98,8 @@ func (x *index) resumed(f story.Fault) uint64 {
 }
 
 // shown reports whether a fault is part of the account.
-func (x *index) shown(f story.Fault) bool {
-	return !x.silences(f) && !slices.ContainsFunc(x.faults, func(earlier story.Fault) bool { return x.continues(f, earlier) })
-}
-
-// during reports whether a fault of some kinds is in force at a record.
-func (x *index) during(seq uint64, kinds ...string) bool {
-	return slices.ContainsFunc(x.faults, func(f story.Fault) bool {
-		return f.Struck.Fault < seq && (f.Ended == 0 || seq < f.Ended) && slices.Contains(kinds, f.Kind)
-	})
+func (x *index) shown(f *faultindex.Fault) bool {
+	return !x.silences(f) && !slices.ContainsFunc(x.faults, func(earlier *faultindex.Fault) bool { return x.continues(f, earlier) })
 }
 
 // tally has the noun of each fault.
@@ -115,12 +108,12 @@ type tally []string
 // countFaults lists those of the plan, and then the single events that none of them accounts for.
 func (x *index) countFaults() (t tally, records []uint64) {
 	until := x.last
-	if i := slices.IndexFunc(x.trace.Records()[:until], func(r sim.Record) bool { return r.Kind == sim.KindPhase && r.Text == "core" }); i >= 0 {
-		until = uint64(i) // later faults are those of the liveness check
+	if check := faultindex.LivenessCheck(x.trace); check != 0 { // later faults are those of the check
+		until = min(until, check)
 	}
 	for _, f := range x.faults {
-		if f.Struck.Fault <= until && x.shown(f) {
-			t, records = append(t, strings.ReplaceAll(f.Kind, "_", " ")), append(records, f.Struck.Fault)
+		if f.Fault <= until && x.shown(f) {
+			t, records = append(t, strings.ReplaceAll(f.Kind, "_", " ")), append(records, f.Fault)
 		}
 	}
 	if plan := x.result.Plan; plan.Calm && len(plan.Overrides) == 0 && plan.Reseed == nil { // nothing else goes wrong
@@ -166,10 +159,10 @@ func (x *index) slowSync(sync *sim.Record) bool {
 func (x *index) mishapOfMessage(send *sim.Record) string {
 	delivery := x.delivery(send)
 	switch {
-	case delivery != nil && x.repeats(delivery) != nil && !x.during(send.Seq, "duplicate", "straggler"):
+	case delivery != nil && x.repeats(delivery) != nil && !x.faults.InForce(send.Seq, "duplicate", "straggler"):
 		return "duplicated message"
 	case delivery == nil && (send.Copy != 0 || !x.missed(send)):
-	case send.Fate == sim.Lost && (x.override(send, sim.ForLoss) > 0 || !x.during(send.Seq, "loss")):
+	case send.Fate == sim.Lost && (x.override(send, sim.ForLoss) > 0 || !x.faults.InForce(send.Seq, "loss")):
 		return "lost message"
 	case x.override(send, sim.ForCorrupt) > 0:
 		return "corrupted message"
@@ -202,12 +195,7 @@ func (x *index) faultNotes(t tally) (notes []string) {
 	if len(t) > 1 {
 		notes = append(notes, "Faults: "+t.String()+".")
 	}
-	var idle []sim.NodeID
-	for _, f := range x.faults {
-		if f.Struck.Fault <= x.last && x.silences(f) {
-			idle = append(idle, f.Nodes...)
-		}
-	}
+	idle := x.faults.Where(func(f *faultindex.Fault) bool { return f.Fault <= x.last && x.silences(f) }).Nodes()
 	for seq := x.first; seq <= x.last; seq++ {
 		if r := x.trace.At(seq); r.Kind == sim.KindSend && r.Fate == sim.Lost && !x.missed(r) {
 			idle = append(idle, r.Peer)

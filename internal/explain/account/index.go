@@ -7,6 +7,7 @@ import (
 
 	"distsim/checker"
 	"distsim/faults"
+	"distsim/internal/describe/faultindex"
 	"distsim/internal/describe/story"
 	"distsim/internal/describe/values"
 	"distsim/internal/describe/wallclock"
@@ -39,7 +40,7 @@ type index struct {
 	view      map[sim.NodeID][]Change // at the end
 	aliases   map[nodeField]string    // the name under which the View shows a field
 	overrides map[sim.Identity]int64
-	faults    []story.Fault
+	faults    faultindex.Index
 }
 
 func newIndex(r *run.Result, f *run.Finding) *index {

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"distsim/internal/describe/faultindex"
 	"distsim/internal/describe/nodenames"
 	"distsim/internal/describe/story"
 	"distsim/internal/describe/values"
@@ -79,7 +80,7 @@ func (x *index) faultRows(r *sim.Record) (rows []Row) {
 	for _, f := range x.faults {
 		switch {
 		case f.Kind == "crash":
-		case f.Struck.Fault == r.Seq && x.shown(f):
+		case f.Fault == r.Seq && x.shown(f):
 			text, note := x.teller.Event(r.Seq, x.finding.Subject)
 			row := event(r, text)
 			row.Fault = r.Seq
@@ -87,11 +88,11 @@ func (x *index) faultRows(r *sim.Record) (rows []Row) {
 				row.Notes = []string{note}
 			}
 			rows = append(rows, row)
-		case r.Kind != sim.KindHeal || x.resumed(f) != r.Seq || !x.shown(f) || x.trace.At(f.Struck.Fault).At == r.At:
+		case r.Kind != sim.KindHeal || x.resumed(f) != r.Seq || !x.shown(f) || f.BeganAt == r.At:
 		case f.Kind == "pause":
 			rows = append(rows, event(r, "The pause of "+nodeList(f.Nodes)+" ends"))
-		case !stops(f):
-			began := phrase.Seconds(x.trace.At(f.Struck.Fault).At)
+		case !faultkind.Is(f.Kind, faultkind.EndsWithRestart):
+			began := phrase.Seconds(f.BeganAt)
 			row := event(r, fmt.Sprintf("The %s fault of %s ends", strings.ReplaceAll(f.Kind, "_", " "), began))
 			if jumps := x.clocks.Jumps(r.Seq); jumps != "" {
 				row.Notes = []string{jumps}
@@ -101,9 +102,6 @@ func (x *index) faultRows(r *sim.Record) (rows []Row) {
 	}
 	return rows
 }
-
-// stops reports whether a fault ends with a restart.
-func stops(f story.Fault) bool { return faultkind.Is(f.Kind, faultkind.EndsWithRestart) }
 
 // step describes one.
 func (x *index) step(r *sim.Record) Row {
@@ -175,9 +173,8 @@ func (x *index) wake(r *sim.Record) string {
 	if set == nil {
 		return "wakes up"
 	}
-	hidden := func(f story.Fault) bool {
-		end := x.trace.At(f.Ended)
-		return end != nil && end.At == r.At && slices.Contains(f.Nodes, r.Node) && x.silences(f)
+	hidden := func(f *faultindex.Fault) bool {
+		return f.Ended != 0 && f.EndedAt == r.At && f.Hits(r.Node) && x.silences(f)
 	}
 	switch read := x.values.Steps[r.Seq]; {
 	case read.Calling, x.timesOut(r) && !read.Slept:
@@ -202,10 +199,10 @@ func (x *index) crash(r *sim.Record, row Row) Row {
 		row.Notes = []string{fmt.Sprintf("during step %d", x.number[r.Cause])}
 	}
 	for _, f := range x.faults {
-		if f.Kind == "crash" && x.trace.At(f.Struck.Fault).At == r.At && slices.Contains(f.Nodes, r.Node) {
-			row.Fault = f.Struck.Fault
-			if end := x.trace.At(f.Ended); end != nil {
-				row.Notes = append(row.Notes, "for "+span(end.At-r.At))
+		if f.Kind == "crash" && f.BeganAt == r.At && f.Hits(r.Node) {
+			row.Fault = f.Fault
+			if f.Ended != 0 {
+				row.Notes = append(row.Notes, "for "+span(f.EndedAt-r.At))
 			}
 		}
 	}

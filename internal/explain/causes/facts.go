@@ -1,11 +1,10 @@
 package causes
 
 import (
-	"cmp"
 	"slices"
 
 	"distsim/faults"
-	"distsim/internal/describe/story"
+	"distsim/internal/describe/faultindex"
 	"distsim/internal/run/injected"
 	"distsim/sim"
 )
@@ -20,7 +19,7 @@ type fact struct {
 
 // injection is a fault of the trace, and its place in the plan.
 type injection struct {
-	story.Fault
+	*faultindex.Fault
 	entry int
 }
 
@@ -28,7 +27,7 @@ type injection struct {
 func (e *explainer) injected() (out []injection) {
 	entries := injected.Entries(e.plan.Faults, e.trace)
 	for i, struck := range e.teller.Faults() {
-		if entries[i] != injected.None && struck.Struck.Fault <= e.seen.Records {
+		if entries[i] != injected.None && struck.Fault <= e.seen.Records {
 			out = append(out, injection{struck, entries[i]})
 		}
 	}
@@ -40,11 +39,10 @@ func (e *explainer) collectFaults() {
 	struck := e.injected()
 	slices.SortFunc(struck, func(a, b injection) int { return b.entry - a.entry }) // dropping one leaves the next in its place
 	for _, f := range struck {
-		r := e.trace.At(cmp.Or(f.Send, f.Struck.Fault)) // as the story places it
 		drop := func(p *faults.Plan) {
 			p.Faults, p.MinChaos = slices.Delete(p.Faults, f.entry, f.entry+1), e.lasting
 		}
-		e.facts = append(e.facts, fact{Step: Step{Record: r.Seq}, planned: true, drop: drop, like: "fault"})
+		e.facts = append(e.facts, fact{Step: Step{Record: f.Effect()}, planned: true, drop: drop, like: "fault"})
 	}
 }
 

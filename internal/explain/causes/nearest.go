@@ -1,7 +1,6 @@
 package causes
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -9,7 +8,7 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/describe/causalslice"
-	"distsim/internal/describe/story"
+	"distsim/internal/describe/faultindex"
 	"distsim/internal/text/phrase"
 	"distsim/sim"
 )
@@ -93,15 +92,13 @@ func (e *explainer) sooner() *Nearest {
 
 // shortened describes a fault that lasts only so long. Its times come from the trace: a fault may
 // start later than planned, when it waits for an event, and end sooner, when the fault phase does.
-func (e *explainer) shortened(f story.Fault, lasts time.Duration) *Nearest {
-	began, kind := e.trace.At(f.Struck.Fault).At, strings.NewReplacer("_connection", " of a connection", "_", " ").Replace(f.Kind)
-	end := e.trace.At(f.Ended)
-	if end == nil {
-		return &Nearest{AtNS: int64(began), Text: fmt.Sprintf("the %s ends %v after it began", kind, lasts)}
+func (e *explainer) shortened(f *faultindex.Fault, lasts time.Duration) *Nearest {
+	kind := strings.NewReplacer("_connection", " of a connection", "_", " ").Replace(f.Kind)
+	if f.Ended == 0 {
+		return &Nearest{AtNS: int64(f.BeganAt), Text: fmt.Sprintf("the %s ends %v after it began", kind, lasts)}
 	}
-	earlier := time.Duration(end.At-began) - lasts
-	shown := e.trace.At(cmp.Or(f.Send, f.Struck.Fault)).At // as in its row
-	return &Nearest{AtNS: int64(end.At), Text: fmt.Sprintf("the %s that began at %s ends %v earlier", kind, phrase.Seconds(shown), earlier)}
+	began := phrase.Seconds(f.EffectAt) // as in its row
+	return &Nearest{AtNS: int64(f.EndedAt), Text: fmt.Sprintf("the %s that began at %s ends %v earlier", kind, began, f.Lasts()-lasts)}
 }
 
 // least narrows down by how much a fault must be shorter: enough is, little may not be.

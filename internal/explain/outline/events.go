@@ -173,12 +173,7 @@ func (b *builder) mentionsItem(text string) bool {
 // addEarlierViolations tells those of invariants, which often are the mechanism. One on other nodes than the
 // failure and its faults may be unrelated, and is left out.
 func (b *builder) addEarlierViolations() {
-	involved := slices.Clone(b.finding.Nodes)
-	for _, f := range b.trace.Struck {
-		if slices.Contains(b.needs.records, f.Fault) {
-			involved = append(involved, f.Nodes...)
-		}
-	}
+	involved := slices.Concat(b.finding.Nodes, b.faults.Where(b.needs.names).Nodes())
 	for _, op := range b.finding.Ops {
 		if r := b.trace.At(op.Returned); r != nil && b.trace.At(r.Cause) != nil {
 			involved = append(involved, b.trace.At(r.Cause).Peer)

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"distsim/faults"
+	"distsim/internal/describe/faultindex"
 	"distsim/internal/describe/story"
 	"distsim/internal/describe/values"
 	"distsim/internal/explain/account"
@@ -18,24 +19,23 @@ import (
 
 // addFaults has a row for each needed fault, and rows for its effects.
 func (b *builder) addFaults() {
-	all := b.teller.Faults()
 	shown, others := b.sample()
 	for _, record := range shown {
-		i := slices.IndexFunc(all, func(f story.Fault) bool { return f.Struck.Fault == record })
-		if i < 0 {
+		f := b.faults.At(record)
+		if f == nil {
 			b.addMishap(b.trace.At(record), others[record])
 			continue
 		}
 		text, note := b.teller.Event(record, b.finding.Subject)
-		note = joined(b.skew(all[i]), note, b.prolonged(all[i]))
+		note = joined(b.skew(f), note, b.prolonged(f))
 		if !b.sockets { // their restarts say what was erased
-			note = joined(note, b.dropped(all[i]), b.erased(all[i]))
+			note = joined(note, b.dropped(f), b.erased(f))
 		}
-		b.addFault(record, cmp.Or(all[i].Send, record), text, joined(note, others[record]))
-		b.addRenames(all[i])
-		b.addRestarts(all[i])
-		b.addDelayed(all[i])
-		b.addJumps(all[i])
+		b.addFault(record, f.Effect(), text, joined(note, others[record]))
+		b.addRenames(f)
+		b.addRestarts(f)
+		b.addDelayed(f)
+		b.addJumps(f)
 	}
 }
 
@@ -71,9 +71,9 @@ func (b *builder) hiddenFaults(steps []story.Step) (n int) {
 		shown := slices.DeleteFunc(slices.Clone(b.rows), func(r row) bool { return r.rank != ofFault })
 		return max(b.needs.count-len(shown), 0)
 	}
-	for _, f := range b.teller.Faults() {
-		shown := slices.ContainsFunc(steps, func(s story.Step) bool { return s.Record == f.Struck.Fault || s.Record == f.Send })
-		if !shown && b.needs.planned[f.Struck.Fault] && f.Struck.Fault <= b.last {
+	for _, f := range b.faults {
+		shown := slices.ContainsFunc(steps, func(s story.Step) bool { return f.IsAt(s.Record) })
+		if !shown && b.needs.planned[f.Fault] && f.Fault <= b.last {
 			n++
 		}
 	}
@@ -82,8 +82,8 @@ func (b *builder) hiddenFaults(steps []story.Step) (n int) {
 
 // kindOf is that of the fault at a record. Of a single message or sync, it says what has happened to that.
 func (b *builder) kindOf(record uint64) string {
-	if i := slices.IndexFunc(b.trace.Struck, func(f sim.Struck) bool { return f.Fault == record }); i >= 0 {
-		return b.trace.Struck[i].Kind
+	if f := b.faults.At(record); f != nil {
+		return f.Kind
 	}
 	decides := b.decides(record)
 	overridden := func(p sim.Purpose) bool {
@@ -103,13 +103,13 @@ func (b *builder) kindOf(record uint64) string {
 }
 
 // prolonged says until when further pauses, which have no rows, keep the node of a pause from running.
-func (b *builder) prolonged(f story.Fault) string {
-	if f.Kind != "pause" || !b.needs.pinned || f.Ended == 0 || f.Ended > b.last {
+func (b *builder) prolonged(f *faultindex.Fault) string {
+	if f.Kind != "pause" || !b.needs.pinned || !f.EndedBy(b.last) {
 		return ""
 	}
-	for _, r := range b.trace.Records()[f.Struck.Fault:b.last] {
-		if r.Kind == sim.KindResume && slices.Contains(f.Nodes, r.Node) {
-			if r.At > b.trace.At(f.Ended).At {
+	for _, r := range b.trace.Records()[f.Fault:b.last] {
+		if r.Kind == sim.KindResume && f.Hits(r.Node) {
+			if r.At > f.EndedAt {
 				return "further pauses last until " + phrase.Seconds(r.At)
 			}
 			break
@@ -119,12 +119,12 @@ func (b *builder) prolonged(f story.Fault) string {
 }
 
 // addJumps has a row for the end of a fault, if that sets clocks.
-func (b *builder) addJumps(f story.Fault) {
-	if f.Ended == 0 || f.Ended > b.last {
+func (b *builder) addJumps(f *faultindex.Fault) {
+	if !f.EndedBy(b.last) {
 		return
 	}
 	if text := b.clocks.Jumps(f.Ended); text != "" {
-		b.add(f.Ended, strings.ToUpper(text[:1])+text[1:], "the fault of "+phrase.Seconds(b.trace.At(f.Struck.Fault).At)+" ends", ofEffect)
+		b.add(f.Ended, strings.ToUpper(text[:1])+text[1:], "the fault of "+phrase.Seconds(f.BeganAt)+" ends", ofEffect)
 	}
 }
 
@@ -133,21 +133,20 @@ func joined(notes ...string) string {
 }
 
 // during returns the records up to the violation at which a fault is in force.
-func (b *builder) during(f story.Fault) []sim.Record {
+func (b *builder) during(f *faultindex.Fault) []sim.Record {
 	end := min(cmp.Or(f.Ended, b.last), b.last)
-	return b.trace.Records()[min(f.Struck.Fault, end):end]
+	return b.trace.Records()[min(f.Fault, end):end]
 }
 
 // dropped names the messages that a fault has kept from arriving, if they are few.
-func (b *builder) dropped(f story.Fault) string {
+func (b *builder) dropped(f *faultindex.Fault) string {
 	const most = 2
 	var lost []string
 	for _, r := range b.during(f) {
-		walled := func(w sim.Wall) bool { return w.Began == f.Struck.Fault && w.Covers(r.From(), r.To()) }
-		involved := len(f.Nodes) == 0 || slices.Contains(f.Nodes, r.From()) || slices.Contains(f.Nodes, r.To())
+		walled := func(w sim.Wall) bool { return w.Began == f.Fault && w.Covers(r.From(), r.To()) }
 		switch {
 		case r.Kind != sim.KindSend && r.Kind != sim.KindMiss:
-		case r.Fate == sim.Cut && slices.ContainsFunc(b.trace.Walls, walled), r.Fate == sim.Lost && f.Kind == "loss" && involved:
+		case r.Fate == sim.Cut && slices.ContainsFunc(b.trace.Walls, walled), r.Fate == sim.Lost && f.Kind == "loss" && f.Covers(&r):
 			lost = append(lost, fmt.Sprintf("%s from %v to %v", b.typeOf(&r), r.From(), r.To()))
 		}
 	}
@@ -158,10 +157,9 @@ func (b *builder) dropped(f story.Fault) string {
 }
 
 // crashes are those that a fault begins with. Another fault may begin at the same instant.
-func (b *builder) crashes(f story.Fault) (all []*sim.Record) {
-	began := b.trace.At(f.Struck.Fault)
-	for r := b.trace.At(began.Seq + 1); r != nil && r.At == began.At && r.Kind != sim.KindFault; r = b.trace.At(r.Seq + 1) {
-		if r.Kind == sim.KindCrash && slices.Contains(f.Nodes, r.Node) {
+func (b *builder) crashes(f *faultindex.Fault) (all []*sim.Record) {
+	for r := b.trace.At(f.Fault + 1); r != nil && r.At == f.BeganAt && r.Kind != sim.KindFault; r = b.trace.At(r.Seq + 1) {
+		if r.Kind == sim.KindCrash && f.Hits(r.Node) {
 			all = append(all, r)
 		}
 	}
@@ -169,7 +167,7 @@ func (b *builder) crashes(f story.Fault) (all []*sim.Record) {
 }
 
 // erased says what the crashes of a fault have taken from the disks.
-func (b *builder) erased(f story.Fault) string {
+func (b *builder) erased(f *faultindex.Fault) string {
 	const most = 2
 	var lost []string
 	for _, crash := range b.crashes(f) {
@@ -189,7 +187,7 @@ func (b *builder) erased(f story.Fault) string {
 }
 
 // addRenames has a row for a rename that was ahead of the file's sync, if a crash of a fault has then erased data of that file.
-func (b *builder) addRenames(f story.Fault) {
+func (b *builder) addRenames(f *faultindex.Fault) {
 	for _, crash := range b.crashes(f) {
 		for seq := crash.Seq; seq > 0; seq-- {
 			r := b.trace.At(seq)
@@ -208,7 +206,7 @@ func (b *builder) addRenames(f story.Fault) {
 }
 
 // addRestarts says what the nodes that a fault has stopped lack afterwards, in their own words if they log any.
-func (b *builder) addRestarts(f story.Fault) {
+func (b *builder) addRestarts(f *faultindex.Fault) {
 	for _, crash := range b.crashes(f) {
 		for _, r := range b.trace.Records()[min(crash.Seq, b.last):b.last] {
 			if r.Kind != sim.KindBoot || r.Node != crash.Node {
@@ -244,18 +242,18 @@ func (b *builder) losses(boot *sim.Record) string {
 }
 
 // addDelayed has rows for the first messages that a fault has held back or repeated, if they change their receivers.
-func (b *builder) addDelayed(f story.Fault) {
+func (b *builder) addDelayed(f *faultindex.Fault) {
 	const most = 2
 	if !faultkind.Is(f.Kind, faultkind.HoldsBack) || b.sockets {
 		return
 	}
 	shown := 0
-	for _, r := range b.trace.Records()[min(f.Struck.Fault, b.last):b.last] {
+	for _, r := range b.trace.Records()[min(f.Fault, b.last):b.last] {
 		if r.Kind != sim.KindDeliver {
 			continue
 		}
-		sent := r.At > b.trace.At(f.Struck.Fault).At && (f.Ended == 0 || r.Cause < f.Ended) && (len(f.Nodes) == 0 || slices.Contains(f.Nodes, r.Node) || slices.Contains(f.Nodes, r.Peer))
-		if shown < most && sent && b.teller.Belated(r.Seq) && b.changes(&r) != "" {
+		affected := r.At > f.BeganAt && !f.EndedBy(r.Cause) && f.Covers(&r)
+		if shown < most && affected && b.teller.Belated(r.Seq) && b.changes(&r) != "" {
 			b.addDelivery(&r, ofEffect)
 			shown++
 		}
@@ -322,23 +320,21 @@ func (b *builder) message(r *sim.Record) string {
 }
 
 // skew says by how much a fault makes a clock wrong; "" for any other.
-func (b *builder) skew(f story.Fault) string {
-	if !faultkind.Is(f.Kind, faultkind.Clock) || f.Kind == "clock_freeze" || len(f.Nodes) != 1 || strings.ContainsAny(strings.ReplaceAll(f.Words, f.Nodes[0].String(), ""), "0123456789") {
+func (b *builder) skew(f *faultindex.Fault) string {
+	if !f.OnClock() || f.Kind == "clock_freeze" || len(f.Nodes) != 1 {
 		return ""
 	}
-	_, end := b.clocks.Effects(f.Struck.Fault)
-	return b.clocks.Read(f.Nodes[0], end, b.trace.At(f.Struck.Fault).At).Label()
+	if namesAmount := strings.ContainsAny(strings.ReplaceAll(f.Words, f.Nodes[0].String(), ""), "0123456789"); namesAmount {
+		return ""
+	}
+	_, end := b.clocks.Effects(f.Fault)
+	return b.clocks.Read(f.Nodes[0], end, f.BeganAt).Label()
 }
 
 // clocksAt has the clocks at a step, if a clock fault of the outline still makes any wrong: those of the fault, and those of the violation.
 func (b *builder) clocksAt(s story.Step) string {
 	const most = 4
-	var nodes []sim.NodeID
-	for _, f := range b.trace.Struck {
-		if faultkind.Is(f.Kind, faultkind.Clock) && slices.Contains(b.needs.records, f.Fault) {
-			nodes = append(nodes, f.Nodes...)
-		}
-	}
+	nodes := b.faults.Where(b.needs.names).Where((*faultindex.Fault).OnClock).Nodes()
 	wrong := func(node sim.NodeID) bool { return !b.clocks.Read(node, s.Record, sim.Time(s.AtNS)).Exact() }
 	if !slices.ContainsFunc(nodes, wrong) {
 		return ""

@@ -8,6 +8,7 @@ import (
 
 	"distsim/checker"
 	"distsim/internal/describe/causalslice"
+	"distsim/internal/describe/faultindex"
 	"distsim/internal/describe/follow"
 	"distsim/internal/describe/story"
 	"distsim/internal/guests/guesttrace"
@@ -174,7 +175,7 @@ func namesItem(text, item string) bool {
 // isAboutOtherItem reports whether a step of guests names another key or ID of the history, but not that of the violation.
 func (b *builder) isAboutOtherItem(s story.Step) bool {
 	text := s.Text + " " + s.Note
-	isFault := slices.ContainsFunc(b.trace.Struck, func(f sim.Struck) bool { return f.Fault == s.Record || f.Send == s.Record })
+	isFault := slices.ContainsFunc(b.faults, func(f *faultindex.Fault) bool { return f.IsAt(s.Record) })
 	if !b.sockets || b.isNamed(s) || isFault || b.mentionsItem(text) {
 		return false
 	}

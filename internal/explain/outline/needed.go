@@ -8,9 +8,8 @@ import (
 	"strings"
 
 	"distsim/faults"
-	"distsim/internal/describe/story"
+	"distsim/internal/describe/faultindex"
 	"distsim/internal/explain/account"
-	"distsim/internal/plan/faultkind"
 	"distsim/internal/run"
 	"distsim/internal/run/injected"
 	"distsim/internal/shrink/ddmin"
@@ -108,12 +107,8 @@ func (b *builder) test(o Options) needs {
 
 // losesByChance reports whether a message is lost before the violation while no fault loses any.
 func (b *builder) losesByChance() bool {
-	all := b.teller.Faults()
 	return slices.ContainsFunc(b.trace.Records()[:b.last], func(r sim.Record) bool {
-		loses := func(f story.Fault) bool {
-			return f.Kind == "loss" && f.Struck.Fault < r.Seq && (f.Ended == 0 || r.Seq < f.Ended)
-		}
-		return r.Kind == sim.KindSend && r.Fate == sim.Lost && !slices.ContainsFunc(all, loses)
+		return r.Kind == sim.KindSend && r.Fate == sim.Lost && !b.faults.InForce(r.Seq, "loss")
 	})
 }
 
@@ -122,8 +117,8 @@ func (b *builder) causes(planned map[uint64]bool) (all []cause) {
 	entries := injected.Entries(b.result.Plan.Faults, b.trace)
 	for i, entry := range entries {
 		if entry != injected.None {
-			all = append(all, cause{b.trace.Struck[i].Fault, entry})
-			planned[b.trace.Struck[i].Fault] = true
+			all = append(all, cause{b.faults[i].Fault, entry})
+			planned[b.faults[i].Fault] = true
 		}
 	}
 	for entry := range b.result.Plan.Faults {
@@ -235,9 +230,11 @@ func (t *tester) withoutBystanders(needed []cause) []cause {
 
 func (t *tester) skewsBystander(c cause) bool {
 	isInvolved := func(id sim.NodeID) bool { return !id.IsClient() || slices.Contains(t.finding.Nodes, id) }
-	return slices.ContainsFunc(t.finding.Nodes, sim.NodeID.IsClient) && slices.ContainsFunc(t.trace.Struck, func(f sim.Struck) bool {
-		return f.Fault == c.record && faultkind.Is(f.Kind, faultkind.Clock) && len(f.Nodes) > 0 && !slices.ContainsFunc(f.Nodes, isInvolved)
-	})
+	f := t.faults.At(c.record)
+	if f == nil || !f.OnClock() || len(f.Nodes) == 0 {
+		return false
+	}
+	return slices.ContainsFunc(t.finding.Nodes, sim.NodeID.IsClient) && !slices.ContainsFunc(f.Nodes, isInvolved)
 }
 
 func (t *tester) fails(some []cause) bool {
@@ -285,6 +282,9 @@ func (t *tester) twins(needed []cause) (all []*sim.Trace) {
 	}
 	return all
 }
+
+// names reports whether the outline names a fault.
+func (n needs) names(f *faultindex.Fault) bool { return slices.Contains(n.records, f.Fault) }
 
 // isLastMarked reports whether a fault is marked as one of the last, which alone were tested.
 func (n needs) isLastMarked(record uint64) bool {

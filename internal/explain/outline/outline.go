@@ -17,6 +17,7 @@ import (
 	"strings"
 
 	"distsim/checker"
+	"distsim/internal/describe/faultindex"
 	"distsim/internal/describe/nodenames"
 	"distsim/internal/describe/story"
 	"distsim/internal/describe/values"
@@ -49,6 +50,7 @@ func Of(s reduce.Subject, r *run.Result, property string, o Options) *story.Stor
 		sockets: r.Guests.Sockets(), subject: s, result: r, finding: r.Properties[at].Finding, trace: r.Trace, summary: stories[i],
 		teller: story.New(r.Trace, r.Servers, r.Clients), names: nodenames.Of(r.Trace), clocks: wallclock.Of(r.Trace),
 	}
+	b.faults = b.teller.Faults()
 	_, b.last = extent.Span(r, b.finding)
 	if b.finding.Verdict == checker.Stalled {
 		b.last = max(b.last, b.end().Record)
@@ -74,6 +76,7 @@ type builder struct {
 	trace   *sim.Trace
 	summary *story.Story // that the trace alone gives
 	teller  *story.Teller
+	faults  faultindex.Index
 	names   *nodenames.Names
 	clocks  *wallclock.Clocks
 	values  values.Result
@@ -231,8 +234,8 @@ func (b *builder) isPlanned(record uint64) bool {
 	if b.needs.moved && b.needs.count == 0 {
 		return false
 	}
-	return slices.ContainsFunc(b.teller.Faults(), func(f story.Fault) bool {
-		return (f.Struck.Fault == record || f.Send == record || f.Ended == record) && b.needs.planned[f.Struck.Fault] && !slices.Contains(b.needs.records, f.Struck.Fault)
+	return slices.ContainsFunc(b.faults, func(f *faultindex.Fault) bool {
+		return (f.IsAt(record) || f.Ended == record) && b.needs.planned[f.Fault] && !b.needs.names(f)
 	})
 }
 

@@ -63,11 +63,10 @@ func (b *builder) isStopped(id sim.NodeID) bool {
 
 // origin says that the fault of a row is one of the liveness check, which no plan lists; "" for any other row.
 func (b *builder) origin(s story.Step) string {
-	stops := func(f sim.Struck) bool {
-		return f.Fault == s.Record && !b.needs.planned[f.Fault] && slices.ContainsFunc(f.Nodes, b.isStopped)
-	}
+	f := b.faults.At(s.Record)
+	stops := f != nil && !b.needs.planned[f.Fault] && slices.ContainsFunc(f.Nodes, b.isStopped)
 	begun := func(p run.Phase) bool { return p.Name == "core" && p.From <= sim.Time(s.AtNS) }
-	if strings.Contains(s.Text+s.Note, "liveness check") || !slices.ContainsFunc(b.result.Phases, begun) || !slices.ContainsFunc(b.trace.Struck, stops) {
+	if strings.Contains(s.Text+s.Note, "liveness check") || !slices.ContainsFunc(b.result.Phases, begun) || !stops {
 		return ""
 	}
 	return "by the liveness check"
