@@ -75,7 +75,8 @@ func (b *builder) addOperations() {
 // addLastGrant tells who got the lock last, and whether they released it, if the violation is that someone waits in vain.
 func (b *builder) addLastGrant() {
 	named := b.finding.Ops
-	if b.finding.Verdict != checker.Stalled && (len(named) == 0 || named[0].Outcome == history.OK) {
+	waitsInVain := b.finding.Verdict == checker.Stalled || len(named) > 0 && named[0].Outcome != history.OK
+	if !waitsInVain || b.grant != nil { // an unread grant has its own rows
 		return
 	}
 	for _, r := range slices.Backward(b.trace.Records()[:b.last]) {

@@ -18,22 +18,9 @@ import (
 	"distsim/sim/history"
 )
 
-// addGuestRows collects the rows of programs with sockets, which are told by their calls and log lines.
-func (b *builder) addGuestRows() {
+// addTrail follows the identifiers of the violation through calls and log lines, until the outline is full.
+func (b *builder) addTrail() {
 	const most = 11 // the rows of guests often take two lines
-	v := b.finding.Violation
-	v.Stalled = b.finding.Verdict == checker.Stalled
-	b.teller.Violation(v, b.finding.Ops) // the teller then knows which words to keep, and which losses do not matter
-	b.addFaults()
-	grant := b.unreadGrant()
-	for _, e := range slices.Concat(b.failedCalls(), grant) {
-		b.add(e.Record, e.Text, e.Note, ofEffect)
-	}
-	b.addSummary()
-	if grant == nil {
-		b.addLastGrant()
-	}
-	b.addEarlierViolations()
 	for _, s := range b.teller.Trail(b.finding.Violation, b.finding.Ops, 2*mostRows) {
 		if len(b.withRestartsJoined()) < most && !b.isPlanned(s.Record) {
 			s.Map = b.teller.Map(s.Record)
@@ -125,15 +112,23 @@ func (b *builder) withRestartsJoined() (rows []row) {
 	return rows
 }
 
-// failedCalls are those of the servers of the violation, after they have heard of its item.
-func (b *builder) failedCalls() []follow.Remark {
+// addFailedCalls tells those of the servers of the violation, after they have heard of its item.
+func (b *builder) addFailedCalls() {
 	servers := slices.Clone(b.finding.Nodes)
 	for _, op := range b.finding.Ops {
 		if end := b.trace.At(op.Returned); end != nil {
 			servers = append(servers, guesttrace.AnsweredBy(b.trace, end))
 		}
 	}
-	return follow.FailedCalls(b.trace, servers, b.mentionsItem, b.last)
+	b.addRemarks(follow.FailedCalls(b.trace, servers, b.mentionsItem, b.last))
+}
+
+func (b *builder) addUnreadGrant() { b.addRemarks(b.grant) }
+
+func (b *builder) addRemarks(remarks []follow.Remark) {
+	for _, e := range remarks {
+		b.add(e.Record, e.Text, e.Note, ofEffect)
+	}
 }
 
 // unreadGrant is the last grant of a lock for which a client waits in vain, if its reply was not read.

@@ -5,10 +5,20 @@
 // Views and items that set the run apart; earlier violations; and the violation. Only the faults are tested. Story.Tested
 // says with what result.
 //
-// Contents: needed.go which faults are needed · stop.go whether the servers that the liveness check stops are ·
-// faults.go their rows · events.go leaders, operations and earlier violations ·
-// states.go changes of state · snapshots.go those of snapshots · guests.go the calls and log lines of programs with sockets ·
-// stall.go the way into a stall · lag.go a new leader that is behind · text.go the layout.
+// To add a kind of row, write a method that calls builder.add, and list it in sources.go. Both go test and simctl print
+// the rows that [Of] returns, so nothing else has to change.
+//
+//   - sources.go: the list of all kinds of rows, for handlers and for guests
+//   - outline.go: how the rows are chosen and put in order
+//   - needed.go: the reruns that test which faults are needed
+//   - stop.go: the rerun that tests whether it matters that the liveness check stops servers
+//   - faults.go: the rows of faults and of their effects
+//   - events.go: the rows of leaders, operations and earlier violations
+//   - states.go, snapshots.go: the rows of changes of state
+//   - guests.go: the rows of the calls and log lines of programs with sockets
+//   - stall.go: the rows of the way into a stall
+//   - lag.go: the note on a new leader that is behind
+//   - text.go: the layout
 package outline
 
 import (
@@ -18,6 +28,7 @@ import (
 
 	"distsim/checker"
 	"distsim/internal/describe/faultindex"
+	"distsim/internal/describe/follow"
 	"distsim/internal/describe/nodenames"
 	"distsim/internal/describe/story"
 	"distsim/internal/describe/values"
@@ -80,8 +91,9 @@ type builder struct {
 	names   *nodenames.Names
 	clocks  *wallclock.Clocks
 	values  values.Result
-	stall   *stall // nil unless nodes of the user's own have stalled
-	sockets bool   // the messages of the trace are packets, which say little
+	stall   *stall          // nil unless nodes of the user's own have stalled
+	grant   []follow.Remark // of guests: see unreadGrant
+	sockets bool            // the messages of the trace are packets, which say little
 
 	last  uint64 // the record that completes the violation
 	needs needs
@@ -112,33 +124,9 @@ const mostRows = 14
 // end is the row of the violation.
 func (b *builder) end() story.Step { return b.summary.Steps[len(b.summary.Steps)-1] }
 
-// addHandlerRows collects the rows of a run whose messages are whole.
-func (b *builder) addHandlerRows() {
-	stall := b.findStall()
-	b.readValues(stall)
-	b.addFaults()
-	b.addLeaders()
-	if b.values.Custom { // the summary knows the built-in protocols
-		b.stall = stall
-		b.addStall()
-		b.addRemovals()
-	}
-	b.addSummary()
-	b.addOperations()
-	b.addLastGrant()
-	b.addSource()
-	b.addEarlierViolations()
-	b.addStates()
-	b.addDecision()
-}
-
 // steps collects the rows. Of two for one record, the first stays, unless the second is a fault.
 func (b *builder) steps() []story.Step {
-	if b.sockets {
-		b.addGuestRows()
-	} else {
-		b.addHandlerRows()
-	}
+	b.collect()
 	slices.SortStableFunc(b.rows, func(x, y row) int { return cmp.Or(cmp.Compare(y.rank, x.rank), cmp.Compare(y.Record, x.Record)) })
 	var steps []story.Step
 	b.rows = b.rows[:min(len(b.rows), mostRows)]
@@ -163,7 +151,8 @@ func (b *builder) steps() []story.Step {
 	return append(steps, end)
 }
 
-// add makes a row of a record. The note may be empty.
+// add makes a row of a record. The note may be empty. It replaces the IDs of nodes by their names, and prints wall-clock times.
+// Below the rank ofEffect, a row of guests is dropped if it is about another key or comes after the violation.
 func (b *builder) add(record uint64, text, note string, rank rank) {
 	if text == "" {
 		return

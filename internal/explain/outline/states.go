@@ -316,11 +316,14 @@ func (b *builder) itemState(c values.Change) string {
 // names. It knows an entry by the ID of its operation, or else by any item.
 func (b *builder) addRemovals() {
 	const most = 3
+	if !b.values.Custom || b.stall != nil { // the summary knows the built-in protocols, and a stall has its own rows
+		return
+	}
 	items := b.items()
 	if ids := slices.DeleteFunc(slices.Clone(items), func(item string) bool { return !strings.Contains(item, "#") }); len(ids) > 0 {
 		items = ids
 	}
-	for seq, shown := b.last, 0; seq > 0 && shown < most && b.stall == nil; seq-- {
+	for seq, shown := b.last, 0; seq > 0 && shown < most; seq-- {
 		r, all := b.trace.At(seq), b.values.Steps[seq].Changes
 		removals := slices.DeleteFunc(slices.Clone(all), func(c values.Change) bool {
 			return !logs.MatchString(c.Field) || !slices.ContainsFunc(items, func(item string) bool {
