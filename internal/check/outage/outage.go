@@ -286,10 +286,7 @@ func endOf(op *history.Op, now time.Duration) time.Duration {
 
 func (x *Watch) violationOf(began time.Duration, client sim.NodeID, servers []sim.NodeID) *sim.Violation {
 	const headline = "the service is down for too long"
-	var names []string
-	for _, id := range servers {
-		names = append(names, id.String())
-	}
+	names := phrase.Nodes(servers)
 	although := english.And(names) + english.Agree(len(names), " was healthy", " were healthy and connected")
 	switch isSide := func(side []sim.NodeID) bool { return slices.Equal(side, servers) && reaches(x.world, client, side) }; {
 	case !slices.ContainsFunc(x.needs.serving(x.world), isSide):

@@ -1,6 +1,7 @@
 package causalslice
 
 import (
+	"cmp"
 	"slices"
 
 	"distsim/sim"
@@ -70,16 +71,7 @@ func (r Result) Fraction() int {
 
 // Contains reports whether a record is in the slice.
 func (r Result) Contains(seq uint64) bool {
-	_, found := slices.BinarySearchFunc(r.Records, seq, func(i Item, seq uint64) int {
-		switch {
-		case i.Seq < seq:
-			return -1
-		case i.Seq > seq:
-			return 1
-		default:
-			return 0
-		}
-	})
+	_, found := slices.BinarySearchFunc(r.Records, seq, func(i Item, seq uint64) int { return cmp.Compare(i.Seq, seq) })
 	return found
 }
 

@@ -1,6 +1,7 @@
 package causalslice
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -218,23 +219,12 @@ func (s *slicer) result() Result {
 	for _, item := range s.found { // sorted below
 		out.Records = append(out.Records, *item)
 	}
-	slices.SortFunc(out.Records, func(a, b Item) int { return compare(a.Seq, b.Seq) })
+	slices.SortFunc(out.Records, func(a, b Item) int { return cmp.Compare(a.Seq, b.Seq) })
 	for _, a := range s.absent { // sorted below
 		out.Absences = append(out.Absences, *a)
 	}
-	slices.SortFunc(out.Absences, func(a, b Absence) int { return compare(a.Seq, b.Seq) })
+	slices.SortFunc(out.Absences, func(a, b Absence) int { return cmp.Compare(a.Seq, b.Seq) })
 	return out
-}
-
-func compare(a, b uint64) int {
-	switch {
-	case a < b:
-		return -1
-	case a > b:
-		return 1
-	default:
-		return 0
-	}
 }
 
 // fieldWords lists fields with their values: role leader, term 3.

@@ -151,7 +151,6 @@ func (t *Teller) traffic() *traffic {
 
 // erased says what the crash before a restart took from the disk; "" for any other record.
 func (t *Teller) erased(boot *sim.Record) string {
-	const mostFiles = 2
 	if boot.Kind != sim.KindBoot {
 		return ""
 	}
@@ -172,16 +171,13 @@ func (t *Teller) erased(boot *sim.Record) string {
 	if len(lost) == 0 {
 		return inBrief
 	}
-	if t.guests && len(lost) > mostFiles {
+	if t.guests && len(lost) > phrase.MostErased {
 		t.sortByImportance(lost, boot)
 	}
-	if i := slices.IndexFunc(lost, needsOldSemantics); i >= mostFiles {
-		lost[mostFiles-1] = lost[i]
+	if i := slices.IndexFunc(lost, needsOldSemantics); i >= phrase.MostErased {
+		lost[phrase.MostErased-1] = lost[i]
 	}
-	if more := len(lost) - mostFiles; more > 0 {
-		lost = append(lost[:mostFiles], fmt.Sprintf("%d more", more))
-	}
-	text := "the crash erased " + strings.Join(lost, ", and ")
+	text := phrase.Erased(lost)
 	if t.guests {
 		return systemCalls.Replace(text)
 	}
@@ -211,7 +207,7 @@ func (t *Teller) effects(step *sim.Record) string {
 		words = append(words, "writes "+english.And(files))
 	}
 	for _, name := range types {
-		words = append(words, "sends "+name+" to "+people(receivers[name]))
+		words = append(words, "sends "+name+" to "+phrase.AndNodes(receivers[name]))
 	}
 	return fit(strings.Join(words, ", "), longestChanges)
 }

@@ -10,6 +10,7 @@ import (
 	"distsim/internal/describe/causalslice"
 	"distsim/internal/kernel/role"
 	"distsim/internal/text/english"
+	"distsim/internal/text/phrase"
 	"distsim/sim"
 )
 
@@ -68,7 +69,7 @@ func (t *Teller) changes(r *sim.Record, v sim.Violation, turn string) string {
 
 // isBelief reports whether a field says what a node is, or whom it follows.
 func isBelief(field string) bool {
-	last := field[strings.LastIndexByte(field, '.')+1:]
+	last := phrase.LastName(field)
 	return last == "role" || last == "term" || last == "section" || role.Of(last) == role.Leader
 }
 

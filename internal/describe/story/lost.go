@@ -26,7 +26,7 @@ func (t *Teller) lostFor(op string, from, until uint64) moment {
 // firstLoss is the first message between servers that did not arrive since the first of some operations began,
 // and before the culprit among them ended. Nodes without views leave nothing else to choose by.
 func (t *Teller) firstLoss(ops []history.Op) moment {
-	first := slices.MinFunc(ops, func(a, b history.Op) int { return compare(a.Invoked, b.Invoked) })
+	first := slices.MinFunc(ops, func(a, b history.Op) int { return cmp.Compare(a.Invoked, b.Invoked) })
 	for seq := first.Invoked; seq <= cmp.Or(ops[0].Returned, t.trace.Len); seq++ {
 		if r := t.trace.At(seq); t.isLost(r) {
 			return t.loss(r)

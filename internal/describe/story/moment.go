@@ -137,9 +137,9 @@ func (t *Teller) rivals(id sim.NodeID, now belief, seq uint64) string {
 	}
 	switch {
 	case len(leaders) > 0 && !(t.guests && t.hasGroups(append(leaders, id), seq)):
-		return fmt.Sprintf("%s still %s it is the %s", people(leaders), english.Agree(len(leaders), "believes", "believe"), now.role)
+		return fmt.Sprintf("%s still %s it is the %s", phrase.AndNodes(leaders), english.Agree(len(leaders), "believes", "believe"), now.role)
 	case len(holders) > 0:
-		return fmt.Sprintf("%s %s not left it yet", people(holders), english.Agree(len(holders), "has", "have"))
+		return fmt.Sprintf("%s %s not left it yet", phrase.AndNodes(holders), english.Agree(len(holders), "has", "have"))
 	}
 	return ""
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"distsim/internal/text/english"
+	"distsim/internal/text/phrase"
 	"distsim/sim"
 )
 
@@ -199,7 +200,7 @@ func (l *links) components(left []int) (groups [][]int) {
 func (l *links) partition() (p Partition) {
 	side := make([]int, len(l.nodes)) // from 1; 0: neither
 	for i, members := range l.sides() {
-		p.Sides = append(p.Sides, names(l.ids(members)))
+		p.Sides = append(p.Sides, phrase.Nodes(l.ids(members)))
 		for _, node := range members {
 			side[node] = i + 1
 		}
@@ -250,7 +251,7 @@ func (t *Teller) reachAll(f *fault, sides int) string {
 	if len(ids) == 0 {
 		return ""
 	}
-	who, which := names(ids), "all"
+	who, which := phrase.Nodes(ids), "all"
 	if servers := len(ids) - len(t.clients); len(t.clients) > 1 && servers >= 0 && ids[servers].IsClient() {
 		who = append(who[:servers], "all clients")
 	}

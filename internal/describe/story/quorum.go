@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"distsim/internal/text/english"
+	"distsim/internal/text/phrase"
 	"distsim/sim"
 	"distsim/sim/history"
 )
@@ -33,7 +34,7 @@ func (t *Teller) replies(op history.Op) string {
 		return ""
 	}
 	slices.Sort(from)
-	words := names(from)
+	words := phrase.Nodes(from)
 	for i, id := range from {
 		if count[id] > 1 {
 			words[i] += fmt.Sprintf(" ×%d", count[id])

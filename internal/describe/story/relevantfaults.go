@@ -66,7 +66,7 @@ func (t *Teller) clocks(end uint64, v sim.Violation, any bool) []moment {
 // were still in force when the impossible happened.
 func (t *Teller) causes(why causalslice.Result, moments []moment, subject string) []moment {
 	blame, end := t.blame(why), moments[0].seq
-	first := slices.MinFunc(moments, func(a, b moment) int { return compare(a.seq, b.seq) }).seq
+	first := slices.MinFunc(moments, func(a, b moment) int { return cmp.Compare(a.seq, b.seq) }).seq
 	order := t.faults.Where(func(f *fault) bool {
 		over := f.Stops() && f.Ended != 0 && f.Ended < first // before anything that is told
 		return blame[f] > 0 && f.Fault <= end && !over

@@ -1,6 +1,7 @@
 package story
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -43,7 +44,7 @@ func replicaTrail(s *tracetest.Script, detail string) (text string) {
 	servers := []sim.NodeID{sim.Server(1), sim.Server(2)}
 	v := sim.Violation{Seq: s.Len(), Detail: detail, Fields: []sim.Place{{Node: servers[0], Field: "term"}}}
 	steps := New(s.Trace(), servers, nil).Trail(v, nil, 10)
-	slices.SortFunc(steps, func(a, b Step) int { return compare(a.Record, b.Record) })
+	slices.SortFunc(steps, func(a, b Step) int { return cmp.Compare(a.Record, b.Record) })
 	for _, step := range steps {
 		text += "\n" + strings.TrimSuffix(fmt.Sprintf("%s (%s)", step.Text, step.Note), " ()")
 	}

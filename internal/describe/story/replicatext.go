@@ -11,6 +11,7 @@ import (
 	"distsim/internal/guests/words"
 	"distsim/internal/kernel/role"
 	"distsim/internal/text/english"
+	"distsim/internal/text/phrase"
 	"distsim/sim"
 	"distsim/sim/history"
 )
@@ -202,7 +203,7 @@ func (t *Teller) replicaStates(seq uint64) string {
 		all, alike[text] = appendNew(all, text), append(alike[text], id)
 	}
 	for i, text := range all {
-		all[i] = people(alike[text]) + ": " + text
+		all[i] = phrase.AndNodes(alike[text]) + ": " + text
 	}
 	return strings.Join(all, "; ")
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"distsim/internal/text/phrase"
 	"distsim/sim"
 )
 
@@ -35,7 +36,7 @@ func (t *Teller) round(records []sim.Record) []moment {
 	}
 	for i := range out {
 		all := who[out[i].note]
-		out[i].text, out[i].note = people(all)+plural(all, out[i].text), ""
+		out[i].text, out[i].note = phrase.AndNodes(all)+plural(all, out[i].text), ""
 		if len(all) > 1 {
 			out[i].note = "at the same instant"
 		}

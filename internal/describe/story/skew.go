@@ -7,6 +7,7 @@ import (
 
 	"distsim/internal/describe/faultindex"
 	"distsim/internal/lazyregexp"
+	"distsim/internal/text/phrase"
 	"distsim/sim"
 	"distsim/sim/history"
 )
@@ -59,7 +60,7 @@ func (t *Teller) skew(group faultindex.Index) moment {
 	}
 	nodes := group.Nodes()
 	slices.Sort(nodes)
-	return moment{seq: last.Fault, text: fmt.Sprintf("clock skew begins on %s", people(slices.Compact(nodes))), note: fmt.Sprintf("%d faults", len(group))}
+	return moment{seq: last.Fault, text: fmt.Sprintf("clock skew begins on %s", phrase.AndNodes(slices.Compact(nodes))), note: fmt.Sprintf("%d faults", len(group))}
 }
 
 func (t *Teller) isClockFault(m moment) bool {

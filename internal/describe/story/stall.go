@@ -1,6 +1,7 @@
 package story
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -88,7 +89,7 @@ func (t *Teller) unanswered(until uint64) []*sim.Record {
 			out = append(out, r)
 		}
 	}
-	slices.SortFunc(out, func(a, b *sim.Record) int { return compare(a.Seq, b.Seq) })
+	slices.SortFunc(out, func(a, b *sim.Record) int { return cmp.Compare(a.Seq, b.Seq) })
 	return out
 }
 

@@ -1,6 +1,7 @@
 package story
 
 import (
+	"cmp"
 	"slices"
 
 	"distsim/internal/describe/activity"
@@ -9,6 +10,7 @@ import (
 	"distsim/internal/describe/nodenames"
 	"distsim/internal/describe/wallclock"
 	"distsim/internal/guests/guesttrace"
+	"distsim/internal/text/phrase"
 	"distsim/sim"
 	"distsim/sim/history"
 )
@@ -83,7 +85,7 @@ type Teller struct {
 // New reads a trace that kept its records.
 func New(trace *sim.Trace, servers, clients []sim.NodeID) *Teller {
 	clients = guesttrace.Involved(trace, clients)
-	t := &Teller{trace: trace, servers: servers, clients: clients, machines: names(slices.Concat(servers, clients)), index: causalslice.NewIndex(trace),
+	t := &Teller{trace: trace, servers: servers, clients: clients, machines: phrase.Nodes(slices.Concat(servers, clients)), index: causalslice.NewIndex(trace),
 		cast: newCast(trace), faults: faultindex.Of(trace), logs: map[uint64]string{}, guests: guesttrace.HasGuests(trace), consoles: guesttrace.HasConsoles(trace)}
 	t.names = nodenames.Of(trace)
 	t.replicas = guesttrace.ReplicaChanges(trace)
@@ -174,7 +176,7 @@ func chosen(all []moment) []moment {
 		if a.impossible != b.impossible { // the last word, whatever else is found out on the way
 			return boolean(a.impossible) - boolean(b.impossible)
 		}
-		return compare(a.seq, b.seq)
+		return cmp.Compare(a.seq, b.seq)
 	})
 	return out
 }

@@ -1,7 +1,6 @@
 package story
 
 import (
-	"cmp"
 	"fmt"
 	"io"
 	"strings"
@@ -10,7 +9,6 @@ import (
 
 	"distsim/internal/describe/wallclock"
 	"distsim/internal/lazyregexp"
-	"distsim/internal/text/english"
 	"distsim/internal/text/phrase"
 	"distsim/sim"
 )
@@ -119,17 +117,6 @@ func capital(text string) string {
 	return string(unicode.ToUpper(r)) + text[size:]
 }
 
-func names(ids []sim.NodeID) []string {
-	out := make([]string, len(ids))
-	for i, id := range ids {
-		out[i] = id.String()
-	}
-	return out
-}
-
-// people lists machines as a sentence does: n1, n2 and n3.
-func people(ids []sim.NodeID) string { return english.And(names(ids)) }
-
 // join2 puts two remarks into one, if there are two.
 func join2(a, b string) string {
 	if a == "" || b == "" {
@@ -137,8 +124,6 @@ func join2(a, b string) string {
 	}
 	return a + ", " + b
 }
-
-func compare(a, b uint64) int { return cmp.Compare(a, b) }
 
 // wrapStep breaks the text of a step into lines. Its clocks begin a line if they do not fit into the last one.
 func wrapStep(text, clocks string, room int) []string {

@@ -103,7 +103,7 @@ func route(from sim.NodeID, to, senders []sim.NodeID, receivers map[sim.NodeID][
 		return slices.Equal(heard, circle)
 	}
 	if len(circle) > 2 && !slices.ContainsFunc(circle, func(id sim.NodeID) bool { return !closed(id) }) {
-		return "among " + names(circle), circle
+		return "among " + phrase.JoinNodes(circle, ","), circle
 	}
 	var alike []sim.NodeID
 	for _, id := range senders {
@@ -112,7 +112,7 @@ func route(from sim.NodeID, to, senders []sim.NodeID, receivers map[sim.NodeID][
 			alike = append(alike, id)
 		}
 	}
-	return names(alike) + "→" + names(to), alike
+	return phrase.JoinNodes(alike, ",") + "→" + phrase.JoinNodes(to, ","), alike
 }
 
 // tally counts what gets no line.

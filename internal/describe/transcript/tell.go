@@ -2,7 +2,6 @@ package transcript
 
 import (
 	"fmt"
-	"strings"
 
 	"distsim/internal/describe/wallclock"
 	"distsim/internal/guests/guesttrace"
@@ -175,7 +174,7 @@ func (t *teller) lost(r *sim.Record) {
 		t.told[other.Seq] = true
 		to = append(to, other.To())
 	}
-	t.put(lostLine, r, fmt.Sprintf("✗ %v→%s %s: %s", r.From(), names(to), t.event(r).Message(), t.event(r).Loss()))
+	t.put(lostLine, r, fmt.Sprintf("✗ %v→%s %s: %s", r.From(), phrase.JoinNodes(to, ","), t.event(r).Message(), t.event(r).Loss()))
 }
 
 // matters reports whether a lost message deserves a line: its step changed
@@ -258,7 +257,7 @@ func (t *teller) flush() {
 
 func (t *teller) tellBoots() {
 	if len(t.boots) > 0 {
-		t.page.put(line{kind: stepLine, at: t.booted, text: strings.ReplaceAll(names(t.boots), ",", " ") + " boot"})
+		t.page.put(line{kind: stepLine, at: t.booted, text: phrase.JoinNodes(t.boots, " ") + " boot"})
 		t.boots = nil
 	}
 }

@@ -136,12 +136,3 @@ func banner(r *sim.Record) string {
 		return "VIOLATED " + r.Text
 	}
 }
-
-// names lists nodes: n1,n2.
-func names(ids []sim.NodeID) string {
-	words := make([]string, len(ids))
-	for i, id := range ids {
-		words[i] = id.String()
-	}
-	return strings.Join(words, ",")
-}

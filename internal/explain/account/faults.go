@@ -6,6 +6,7 @@ import (
 
 	"distsim/internal/describe/faultindex"
 	"distsim/internal/text/english"
+	"distsim/internal/text/phrase"
 	"distsim/sim"
 )
 
@@ -203,17 +204,9 @@ func (x *index) faultNotes(t tally) (notes []string) {
 	}
 	if len(idle) > 0 {
 		slices.Sort(idle)
-		notes = append(notes, "Not shown: pauses and losses that only keep a node idle ("+nodeList(slices.Compact(idle))+").")
+		notes = append(notes, "Not shown: pauses and losses that only keep a node idle ("+phrase.JoinNodes(slices.Compact(idle), " ")+").")
 	}
 	return notes
-}
-
-func nodeList(nodes []sim.NodeID) string {
-	names := make([]string, len(nodes))
-	for i, node := range nodes {
-		names[i] = node.String()
-	}
-	return strings.Join(names, " ")
 }
 
 func appendNew[T comparable](list []T, x T) []T {

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"distsim/internal/lazyregexp"
+	"distsim/internal/text/phrase"
 	"distsim/sim"
 )
 
@@ -99,7 +100,7 @@ func (x *index) joined(rows []Row) Row {
 	}
 	for i, kind := range kinds {
 		slices.Sort(nodes[kind])
-		kinds[i] = fmt.Sprintf("%d× %s at %s", times[kind], kind, nodeList(nodes[kind]))
+		kinds[i] = fmt.Sprintf("%d× %s at %s", times[kind], kind, phrase.JoinNodes(nodes[kind], " "))
 	}
 	out.Text = what + ": " + strings.Join(kinds, ", ")
 	out.Changes = slices.DeleteFunc(out.Changes, func(c Change) bool { return c.From == c.To })

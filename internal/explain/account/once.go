@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"distsim/internal/describe/values"
+	"distsim/internal/text/phrase"
 	"distsim/sim"
 )
 
@@ -27,12 +28,10 @@ func same(a, b string) bool { return strings.Trim(a, `"`) == strings.Trim(b, `"`
 
 // isNamesake reports whether a field has the name of a View's field. Unless it is a number, its struct may have that name.
 func isNamesake(view Change, f values.Change) bool {
-	name, owner := lastName(view.Field), strings.TrimSuffix(Change(f).owner(), ".")
+	name, owner := phrase.LastName(view.Field), strings.TrimSuffix(Change(f).owner(), ".")
 	_, notANumber := strconv.Atoi(f.To)
-	return strings.EqualFold(name, lastName(f.Field)) || notANumber != nil && strings.EqualFold(name, lastName(owner))
+	return strings.EqualFold(name, phrase.LastName(f.Field)) || notANumber != nil && strings.EqualFold(name, phrase.LastName(owner))
 }
-
-func lastName(field string) string { return field[strings.LastIndex(field, ".")+1:] }
 
 type nodeField struct {
 	node sim.NodeID

@@ -46,9 +46,9 @@ func (x *index) phase(r *sim.Record) Row {
 		if plan := x.result.Plan; len(plan.Faults)+len(plan.Overrides) > 0 {
 			row.Notes = []string{"faults end"}
 		}
-		row.Notes = append(row.Notes, "healthy: "+nodeList(l.Core))
+		row.Notes = append(row.Notes, "healthy: "+phrase.JoinNodes(l.Core, " "))
 		if len(l.Stopped) > 0 {
-			row.Notes = append(row.Notes, "stopped for the check: "+nodeList(l.Stopped))
+			row.Notes = append(row.Notes, "stopped for the check: "+phrase.JoinNodes(l.Stopped, " "))
 		}
 	}
 	return row
@@ -90,7 +90,7 @@ func (x *index) faultRows(r *sim.Record) (rows []Row) {
 			rows = append(rows, row)
 		case r.Kind != sim.KindHeal || x.resumed(f) != r.Seq || !x.shown(f) || f.BeganAt == r.At:
 		case f.Kind == "pause":
-			rows = append(rows, event(r, "The pause of "+nodeList(f.Nodes)+" ends"))
+			rows = append(rows, event(r, "The pause of "+phrase.JoinNodes(f.Nodes, " ")+" ends"))
 		case !faultkind.Is(f.Kind, faultkind.EndsWithRestart):
 			began := phrase.Seconds(f.BeganAt)
 			row := event(r, fmt.Sprintf("The %s fault of %s ends", strings.ReplaceAll(f.Kind, "_", " "), began))
@@ -216,15 +216,7 @@ func (x *index) crash(r *sim.Record, row Row) Row {
 
 // message puts the type of a record's message before its fields.
 func (x *index) message(r *sim.Record, fields string) string {
-	full, _, _ := strings.Cut(x.trace.NameOf(&r.Core), "[") // without type arguments
-	name := phrase.Bare(cmp.Or(full, x.trace.NameOf(&r.Core)))
-	switch {
-	case fields == "" || fields == "{}":
-		return name
-	case strings.HasPrefix(fields, "{"):
-		return name + fields
-	}
-	return name + "{" + fields + "}"
+	return phrase.WithFields(phrase.TypeName(x.trace.NameOf(&r.Core)), fields)
 }
 
 func peer(r *sim.Record) string {

@@ -8,6 +8,7 @@ import (
 
 	"distsim/checker"
 	"distsim/internal/describe/values"
+	"distsim/internal/text/phrase"
 	"distsim/sim"
 )
 
@@ -207,7 +208,7 @@ func (s *stall) describe() *Stall {
 			row.Notes = []string{"values vary"}
 		}
 		if servers := s.kinds[seq].servers; len(servers) > 1 {
-			row.Notes = append(row.Notes, "on "+nodeList(slices.Sorted(slices.Values(servers))))
+			row.Notes = append(row.Notes, "on "+phrase.JoinNodes(slices.Sorted(slices.Values(servers)), " "))
 		}
 		out.Exchange = append(out.Exchange, row)
 	}
@@ -287,7 +288,7 @@ func (s *stall) states() []Row {
 		return rows
 	}
 	common := event(s.trace.At(s.end), "")
-	common.Node = nodeList(nodes)
+	common.Node = phrase.JoinNodes(nodes, " ")
 	for _, c := range rows[0].Changes[len(s.view[nodes[0]]):] { // each keeps its View
 		if !slices.ContainsFunc(rows, func(r Row) bool { return !slices.Contains(r.Changes, c) }) {
 			common.Changes = append(common.Changes, c)

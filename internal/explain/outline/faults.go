@@ -168,7 +168,6 @@ func (b *builder) crashes(f *faultindex.Fault) (all []*sim.Record) {
 
 // erased says what the crashes of a fault have taken from the disks.
 func (b *builder) erased(f *faultindex.Fault) string {
-	const most = 2
 	var lost []string
 	for _, crash := range b.crashes(f) {
 		for _, e := range b.trace.Erased {
@@ -177,13 +176,7 @@ func (b *builder) erased(f *faultindex.Fault) string {
 			}
 		}
 	}
-	if more := len(lost) - most; more > 0 {
-		lost = append(lost[:most], fmt.Sprintf("%d more", more))
-	}
-	if len(lost) == 0 {
-		return ""
-	}
-	return "the crash erased " + strings.Join(lost, ", and ")
+	return phrase.Erased(lost)
 }
 
 // addRenames has a row for a rename that was ahead of the file's sync, if a crash of a fault has then erased data of that file.
@@ -297,10 +290,7 @@ func (b *builder) addMishap(r *sim.Record, note string) {
 	b.addFault(r.Seq, r.Seq, fmt.Sprintf("%v's %s to %v is %s", r.Node, b.message(r), r.Peer, kind), note)
 }
 
-func (b *builder) typeOf(r *sim.Record) string {
-	name, _, _ := strings.Cut(b.trace.NameOf(&r.Core), "[")
-	return phrase.Bare(name)
-}
+func (b *builder) typeOf(r *sim.Record) string { return phrase.TypeName(b.trace.NameOf(&r.Core)) }
 
 // encoding matches the bytes that follow a message's own summary.
 var encoding = lazyregexp.New(`; \w+:\(\d+ bytes #\w+\)}$`)
@@ -309,14 +299,7 @@ var encoding = lazyregexp.New(`; \w+:\(\d+ bytes #\w+\)}$`)
 func (b *builder) message(r *sim.Record) string {
 	const longest = 80
 	got := encoding.ReplaceAllString(b.values.Steps[r.Seq].Got, "}")
-	switch fields := values.Shorten(cmp.Or(got, r.Text), longest); {
-	case fields == "" || fields == "{}":
-		return b.typeOf(r)
-	case fields[0] == '{':
-		return b.typeOf(r) + fields
-	default:
-		return b.typeOf(r) + "{" + fields + "}"
-	}
+	return phrase.WithFields(b.typeOf(r), values.Shorten(cmp.Or(got, r.Text), longest))
 }
 
 // skew says by how much a fault makes a clock wrong; "" for any other.

@@ -7,6 +7,7 @@ import (
 
 	"distsim/internal/describe/story"
 	"distsim/internal/run/elections"
+	"distsim/internal/text/phrase"
 	"distsim/sim"
 	"distsim/sim/history"
 )
@@ -60,7 +61,7 @@ func (b *builder) applied(at *sim.Record) (index int, known bool) {
 	field := ""
 	for _, r := range b.trace.Records()[:at.Seq] {
 		for _, f := range r.Fields {
-			if r.Node != at.Node || lastName(f.Name) != "applied" {
+			if r.Node != at.Node || phrase.LastName(f.Name) != "applied" {
 				continue
 			}
 			n, err := strconv.Atoi(f.Value())

@@ -167,7 +167,7 @@ func (b *builder) addLastChange() uint64 {
 	for seq := b.stall.middle; seq <= b.last; seq++ {
 		r := b.trace.At(seq)
 		for _, f := range r.Fields {
-			routine[r.Node.String()+lastName(f.Name)] = true
+			routine[r.Node.String()+phrase.LastName(f.Name)] = true
 		}
 		for _, c := range b.values.Steps[seq].Changes {
 			routine[r.Node.String()+name(c)] = true
@@ -223,7 +223,7 @@ func (b *builder) stateAbout(send *sim.Record) string {
 	for _, c := range b.values.Steps[send.Cause].Changes {
 		key := max(strings.Index(c.Field, fmt.Sprintf("[%v]", send.Peer)), strings.Index(c.Field, fmt.Sprintf("[%d].", send.Peer.Ordinal())))
 		if key >= 0 {
-			c.Field = lastName(c.Field[:key]) + c.Field[key:]
+			c.Field = phrase.LastName(c.Field[:key]) + c.Field[key:]
 		}
 		if key >= 0 || strings.Contains(c.To, send.Peer.String()+":") {
 			about = append(about, c)

@@ -13,6 +13,7 @@ import (
 	"distsim/internal/run"
 	"distsim/internal/run/extent"
 	"distsim/internal/text/english"
+	"distsim/internal/text/phrase"
 	"distsim/sim"
 )
 
@@ -55,7 +56,7 @@ func (b *builder) readValues(s *stall) {
 func (b *builder) changesOf(r *sim.Record) (all []values.Change) {
 	for _, f := range r.Fields {
 		if was := b.shownBefore(r, f.Name); was != f.Value() {
-			all = append(all, values.OfTexts(lastName(f.Name), was, f.Value()))
+			all = append(all, values.OfTexts(phrase.LastName(f.Name), was, f.Value()))
 		}
 	}
 	if len(r.Fields) == 0 {
@@ -87,8 +88,6 @@ func (b *builder) shownBefore(r *sim.Record, field string) string {
 	}
 	return ""
 }
-
-func lastName(field string) string { return field[strings.LastIndex(field, ".")+1:] }
 
 // changes is changesOf in a few words.
 func (b *builder) changes(r *sim.Record) string { return listed(b.changesOf(r), values.Change.String) }
@@ -179,7 +178,7 @@ func wordsOf(t *sim.Trace, last uint64) (all []word) {
 	views := map[string]string{}
 	for _, r := range t.Records()[:min(last, t.Len)] {
 		for _, f := range r.Fields {
-			place, name := r.Node.String()+f.Name, lastName(f.Name)
+			place, name := r.Node.String()+f.Name, phrase.LastName(f.Name)
 			was, known := views[place]
 			views[place] = f.Text
 			if !known || name == "role" || r.Node.IsClient() || opaque.MatchString(f.Text) {
@@ -239,7 +238,7 @@ func (b *builder) addWords() bool {
 func (b *builder) bearsOnViolation(w word) bool {
 	text := w.From + " " + w.To
 	if len(b.finding.Ops) == 0 {
-		return b.mentionsItem(text) || slices.ContainsFunc(b.finding.Fields, func(p sim.Place) bool { return lastName(p.Field) == w.Field })
+		return b.mentionsItem(text) || slices.ContainsFunc(b.finding.Fields, func(p sim.Place) bool { return phrase.LastName(p.Field) == w.Field })
 	}
 	first := b.last
 	for _, op := range b.finding.Ops {

@@ -8,6 +8,7 @@ import (
 	"distsim/internal/describe/story"
 	"distsim/internal/run"
 	"distsim/internal/shrink/reduce"
+	"distsim/internal/text/phrase"
 	"distsim/sim"
 )
 
@@ -23,11 +24,7 @@ func (b *builder) stopped() stop {
 	if l == nil || len(l.Stopped) == 0 || !slices.ContainsFunc(b.result.Phases, before) && b.finding.Property != faults.ProgressProperty {
 		return stop{}
 	}
-	var names []string
-	for _, id := range l.Stopped {
-		names = append(names, id.String())
-	}
-	return stop{words: "the liveness check stops " + b.names.In(strings.Join(names, " and "))}
+	return stop{words: "the liveness check stops " + b.names.In(phrase.JoinNodes(l.Stopped, " and "))}
 }
 
 // test runs a failing plan with a liveness check that leaves all servers healthy.

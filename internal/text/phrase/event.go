@@ -1,7 +1,7 @@
 // Package phrase turns trace records into English. Transcripts, summaries, explanations, diffs,
 // the stepper and exports all use it, so an event reads the same everywhere.
 //
-// It also has the one way to write times and wrapped lines. Callers keep their own layout
+// It also has the one way to write times, lists of nodes and wrapped lines. Callers keep their own layout
 // and the escaping that their format needs. The wording is for people and may change.
 package phrase
 

@@ -1,6 +1,7 @@
 package phrase
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"unicode"
@@ -30,6 +31,26 @@ func Clock[S any](steps []S, at func(S) int64) func(ns int64) string {
 
 // Bare is the name of a type or timer without its part and package: Append for raft/raft.Append.
 func Bare(name string) string { return name[strings.LastIndexAny(name, "/.")+1:] }
+
+// TypeName is Bare without type arguments: Reply for kv.Reply[kv.Value]. Of a slice it is the name of the elements.
+func TypeName(name string) string {
+	generic, _, _ := strings.Cut(name, "[")
+	return Bare(cmp.Or(generic, name))
+}
+
+// WithFields puts the name of a message's type before its fields or its summary: Append{Term:2}.
+func WithFields(name, fields string) string {
+	switch {
+	case fields == "" || fields == "{}":
+		return name
+	case strings.HasPrefix(fields, "{"):
+		return name + fields
+	}
+	return name + "{" + fields + "}"
+}
+
+// LastName is the name of a field without the parts and structs around it: term for raft.term.
+func LastName(field string) string { return field[strings.LastIndex(field, ".")+1:] }
 
 // Printable replaces line breaks, control characters and all else that cannot be printed by spaces.
 // Use package escape where the reader must see which characters they were.
