@@ -1,69 +1,18 @@
 package story
 
 import (
-	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"distsim/internal/guests/words"
-	"distsim/internal/text/english"
 	"distsim/internal/text/phrase"
 	"distsim/sim"
 )
 
-// Elaborate tells a step as an explanation of a violation does. Its note also says what began the step,
-// when a late or duplicated message was sent, what the crash before a restart erased, and which view fields
-// changed; or, if none did, what the node wrote and sent. A step without a text gets one.
-// Of these details, a step that lacks the time of its record gets only what was erased.
-func (t *Teller) Elaborate(s Step, v sim.Violation) Step {
-	if s.Text == "" {
-		s.Text, s.Note = t.Event(s.Record, v.Subject)
-	}
-	r := t.trace.At(s.Record)
-	if r == nil || t.stepOf(r.Seq) != r.Seq {
-		return s
-	}
-	if int64(r.At) != s.AtNS {
-		if !strings.Contains(s.Note, "the crash erased") {
-			s.Note = words.Join("; ", s.Note, t.names.In(t.erased(r)))
-		}
-		return s
-	}
-	m := t.event(r.Seq, v.Subject)
-	if t.replicaChangeAt(r.Seq) != nil && !s.Impossible { // its text has the changes
-		m.note = join2(m.note, t.erased(r))
-		s.Note = t.step(m).Note
-		return s
-	}
-	byChange := !m.own && (strings.HasPrefix(s.Text, r.Node.String()+": ") || strings.HasPrefix(s.Text, r.Node.String()+" drops "))
-	if !s.Impossible && (s.Text == "" || byChange) {
-		s.Text, s.Note = t.trigger(r), ""
-	}
-	turn := ""
-	if m.turns {
-		turn = m.text
-	}
-	details := []string{t.erased(r), t.changes(r, v, turn)}
-	if s.Note != "" && s.Note == t.step(moment{seq: r.Seq, note: details[0]}).Note { // a summary has it in place of the step's own note
-		s.Note = fit(m.note, longestText)
-	}
-	if len(r.Fields) == 0 && !s.Impossible && !t.guests {
-		details[1] = t.effects(r)
-	}
-	cause := t.age(r)
-	switch told := strings.Contains(s.Text+s.Note, t.trigger(r)); {
-	case t.guests:
-		cause = ""
-	case told:
-	case (m.turns || m.own) && r.Kind != sim.KindBoot:
-		cause = join2(t.occasion(r), cause)
-	case s.Impossible && s.Note == "" && (v.Stack != "" || details[0]+details[1] != ""):
-		s.Note = t.trigger(r)
-	}
-	notes := append([]string{s.Note, cause}, details...)
-	s.Note = strings.Join(slices.DeleteFunc(notes, func(n string) bool { return n == "" }), "; ")
-	return s
+// RestartNote is the note of [Teller.Event] for a boot, followed by what the crash before it has erased.
+func (t *Teller) RestartNote(boot uint64, subject string) string {
+	_, note := t.Event(boot, subject)
+	return words.Join("; ", note, t.names.In(t.erased(t.trace.At(boot))))
 }
 
 // trigger is the sentence for what began a step.
@@ -79,42 +28,19 @@ func (t *Teller) trigger(r *sim.Record) string {
 	return phrase.Of(r, t.typeOf(r)).Sentence()
 }
 
-// occasion names the timer or the type of the message that began a step.
-func (t *Teller) occasion(r *sim.Record) string {
-	switch {
-	case r.Kind == sim.KindTimer:
-		return "on timer " + t.typeOf(r)
-	case r.Kind == sim.KindDeliver:
-		return fmt.Sprintf("on %s from %v", t.typeOf(r), r.Peer)
-	}
-	return ""
-}
-
 func (t *Teller) typeOf(r *sim.Record) string { return plain(phrase.Bare(t.trace.NameOf(&r.Core))) }
 
 // lateFactor is how many times the median delay a late message has taken, at least.
 const lateFactor = 4
 
 // Belated reports whether a record delivers a duplicate, or a message that took far longer than most.
-func (t *Teller) Belated(record uint64) bool { return t.age(t.trace.At(record)) != "" }
-
-// age says when a late or duplicated message was sent; "" for any other record.
-func (t *Teller) age(r *sim.Record) string {
-	if r == nil || r.Kind != sim.KindDeliver || r.Peer == r.Node || t.trace.At(r.Cause) == nil {
-		return ""
+func (t *Teller) Belated(record uint64) bool {
+	r := t.trace.At(record)
+	if r == nil || r.Kind != sim.KindDeliver || r.Peer == r.Node {
+		return false
 	}
-	sent := t.trace.At(r.Cause).At
-	at := phrase.Seconds(sent)
-	if time.Duration(r.At-sent) < 2*time.Millisecond {
-		at = fmt.Sprintf("%d.%06ds", sent/1e9, sent/1e3%1e6)
-	}
-	switch traffic := t.traffic(); {
-	case traffic.repeated[r.Seq]:
-		return "duplicate, sent at " + at
-	case r.At-sent > lateFactor*traffic.medianDelay:
-		return "late, sent at " + at
-	}
-	return ""
+	send := t.trace.At(r.Cause)
+	return send != nil && (t.traffic().repeated[r.Seq] || r.At-send.At > lateFactor*t.traffic().medianDelay)
 }
 
 // traffic is what all messages of a run say about each one.
@@ -186,31 +112,6 @@ func (t *Teller) erased(boot *sim.Record) string {
 
 // needsOldSemantics reports whether a loss has the note that newer semantics rule it out. A summary must show one such loss.
 func needsOldSemantics(loss string) bool { return strings.Contains(loss, "`semantics: ") }
-
-// effects says which files a step wrote and which types of message it sent.
-func (t *Teller) effects(step *sim.Record) string {
-	var files, types []string
-	receivers := map[string][]sim.NodeID{}
-	records := t.trace.Records()
-	for i := step.Seq; i < uint64(len(records)); i++ {
-		switch r := &records[i]; {
-		case r.Cause != step.Seq:
-		case r.Kind == sim.KindWrite:
-			files = appendNew(files, fmt.Sprintf("%q", plain(t.trace.NameOf(&r.Core))))
-		case r.Kind == sim.KindSend && r.Peer != r.Node:
-			name := t.typeOf(r)
-			types, receivers[name] = appendNew(types, name), appendNew(receivers[name], r.Peer)
-		}
-	}
-	var words []string
-	if len(files) > 0 {
-		words = append(words, "writes "+english.And(files))
-	}
-	for _, name := range types {
-		words = append(words, "sends "+name+" to "+phrase.AndNodes(receivers[name]))
-	}
-	return fit(strings.Join(words, ", "), longestChanges)
-}
 
 func appendNew[T comparable](list []T, x T) []T {
 	if slices.Contains(list, x) {

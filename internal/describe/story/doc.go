@@ -31,8 +31,6 @@
 //
 // A liveness violation of guests also has its chain of waits, if the trace has the snapshot that package run takes.
 //
-// Teller.Elaborate tells a step in more detail.
-//
 // # Stories of services
 //
 // The summary of a run with many faults has room for only a few. It prefers the last crash of the node that fails, the

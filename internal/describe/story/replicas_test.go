@@ -166,15 +166,3 @@ func TestAnswerOfADeposedLeader(t *testing.T) {
 		}
 	}
 }
-
-func TestElaborateTellsTheChangedFields(t *testing.T) {
-	s, n1 := tracetest.New(), sim.Server(1)
-	for _, balance := range []string{"10", "7"} {
-		s.Wait(n1, time.Second)
-		var v sim.View
-		v.Text("balance", balance)
-		s.Record(s.Step).Fields = v.Fields
-	}
-	step := New(s.Trace(), []sim.NodeID{n1}, nil).Elaborate(Step{Record: s.Step, AtNS: int64(s.Now)}, sim.Violation{})
-	tracetest.Want(t, step.Note, "balance 10 → 7")
-}

@@ -72,7 +72,6 @@ type Teller struct {
 	consoles         bool              // the nodes are programs that talk on their standard streams
 	dropped          map[uint64]bool   // see droppedMessages; nil until needed
 	messages         *traffic          // nil until needed
-	fields           *fieldUse         // likewise
 	events           []*activity.Event // likewise; see wholeRun
 	calls            *activity.Causes  // likewise
 	replicas         []replicaChange

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"distsim/internal/kernel/role"
+	"distsim/internal/text/phrase"
 	"distsim/sim"
 )
 
@@ -138,4 +139,10 @@ func (c *cast) ledBefore(seq uint64) bool {
 		}
 	}
 	return false
+}
+
+// isBelief reports whether a field says what a node is, or whom it follows.
+func isBelief(field string) bool {
+	last := phrase.LastName(field)
+	return last == "role" || last == "term" || last == "section" || role.Of(last) == role.Leader
 }

@@ -217,7 +217,7 @@ func (b *builder) addRestarts(f *faultindex.Fault) {
 func (b *builder) restartNote(boot *sim.Record) string {
 	_, note := b.teller.Event(boot.Seq, b.finding.Subject)
 	if b.sockets {
-		note = b.teller.Elaborate(story.Step{Record: boot.Seq}, b.finding.Violation).Note
+		note = b.teller.RestartNote(boot.Seq, b.finding.Subject)
 	}
 	if b.sockets && strings.Contains(note, "it has lost ") { // in the terms of Raft
 		return note

@@ -67,9 +67,9 @@ func TestSweepLongErasureIsExplainedOnce(t *testing.T) {
 	sweep.Only(t)
 	r := lostWrite(t)
 	r.Trace.Erased[0].Words += strings.Repeat(" and more", 20)
-	row := story.New(r.Trace, r.Servers, r.Clients).Elaborate(r.Stories()[0].Steps[4], sim.Violation{})
-	if strings.Count(row.Note, "the crash erased") != 1 {
-		t.Errorf("an explanation says %q of the restart, want the erased write once", row.Note)
+	note := story.New(r.Trace, r.Servers, r.Clients).RestartNote(r.Stories()[0].Steps[4].Record, "")
+	if strings.Count(note, "the crash erased") != 1 {
+		t.Errorf("an explanation says %q of the restart, want the erased write once", note)
 	}
 }
 
@@ -82,9 +82,9 @@ func TestSweepReportOfAGuest(t *testing.T) {
 	if len(steps) != 6 || !strings.Contains(steps[3], "n1 crashes") || !strings.HasSuffix(steps[4], "n1 restarts ("+erased+")") {
 		t.Fatalf("the steps are %q, want the crash and what it erased before the last of six", steps)
 	}
-	row := story.New(r.Trace, r.Servers, r.Clients).Elaborate(r.Stories()[0].Steps[4], sim.Violation{})
-	if want := "logs: recovered 0 keys, up to version 0; " + erased; row.Note != want {
-		t.Errorf("an explanation says %q of the restart, want %q", row.Note, want)
+	note := story.New(r.Trace, r.Servers, r.Clients).RestartNote(r.Stories()[0].Steps[4].Record, "")
+	if want := "logs: recovered 0 keys, up to version 0; " + erased; note != want {
+		t.Errorf("an explanation says %q of the restart, want %q", note, want)
 	}
 	browsertest.Eventually(t, ctx, `document.querySelector('.crashes').textContent.includes('Erased 1 write to "data/log"')`)
 	wantTracks(t, checkTracks(t, ctx),
