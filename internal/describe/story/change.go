@@ -14,7 +14,7 @@ import (
 func (t *Teller) changed(r *sim.Record, subject string) string {
 	words := ""
 	for _, f := range r.Fields {
-		old := t.valueBefore(r, f.Name)
+		old := t.ValueBefore(r, f.Name)
 		was, now := causalslice.About(old, subject), causalslice.About(f.Value(), subject)
 		if was == now || now == "" && !strings.Contains(old, f.Value()) { // not about it, or hidden by another
 			continue
@@ -28,7 +28,7 @@ func (t *Teller) changed(r *sim.Record, subject string) string {
 		return words
 	}
 	f := r.Fields[0]
-	if was, now := t.valueBefore(r, f.Name), f.Value(); was != "" && now != "" {
+	if was, now := t.ValueBefore(r, f.Name), f.Value(); was != "" && now != "" {
 		return fmt.Sprintf("%v: %s changes from %s to %s", r.Node, f.Name, plain(was), plain(now))
 	}
 	return fmt.Sprintf("%v: %s is now %s", r.Node, f.Name, cmp.Or(plain(f.Value()), "empty"))
@@ -61,8 +61,8 @@ func stateOf(item, subject string) (state string, ok bool) {
 	return strings.TrimSpace(state[1:]), true
 }
 
-// valueBefore is what a field of a machine's view showed before a record; "" if nothing.
-func (t *Teller) valueBefore(r *sim.Record, field string) string {
+// ValueBefore is what a field of a machine's view showed before a record; "" if nothing.
+func (t *Teller) ValueBefore(r *sim.Record, field string) string {
 	for seq := r.Seq - 1; seq > 0; seq-- {
 		x := t.trace.At(seq)
 		if x == nil || x.Node != r.Node {
@@ -86,7 +86,7 @@ func (t *Teller) forgotten(id sim.NodeID, crash uint64, subject string) string {
 			continue
 		}
 		for _, f := range r.Fields {
-			if was := causalslice.About(t.valueBefore(r, f.Name), subject); was != "" && causalslice.About(f.Value(), subject) == "" {
+			if was := causalslice.About(t.ValueBefore(r, f.Name), subject); was != "" && causalslice.About(f.Value(), subject) == "" {
 				return lostItem(f.Name, was, subject)
 			}
 		}

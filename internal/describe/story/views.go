@@ -3,7 +3,6 @@ package story
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"distsim/internal/kernel/role"
 	"distsim/internal/text/phrase"
@@ -72,7 +71,7 @@ func shown(views map[sim.NodeID]map[string]sim.Field, r *sim.Record, now belief)
 	}
 	for _, f := range r.Fields {
 		if isBelief(f.Name) {
-			last := f.Name[strings.LastIndexByte(f.Name, '.')+1:]
+			last := phrase.LastName(f.Name)
 			if first, ok := view[last]; !ok || first.Name == f.Name { // of several parts the first speaks
 				view[last] = f
 			}

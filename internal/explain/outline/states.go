@@ -55,7 +55,7 @@ func (b *builder) readValues(s *stall) {
 // changesOf are those of a step's View, or else of its node's fields, without hashes, and without times unless they go back.
 func (b *builder) changesOf(r *sim.Record) (all []values.Change) {
 	for _, f := range r.Fields {
-		if was := b.shownBefore(r, f.Name); was != f.Value() {
+		if was := b.teller.ValueBefore(r, f.Name); was != f.Value() {
 			all = append(all, values.OfTexts(phrase.LastName(f.Name), was, f.Value()))
 		}
 	}
@@ -76,17 +76,6 @@ func goesBack(c values.Change) bool {
 	from, err1 := strconv.ParseInt(c.From, 10, 64)
 	to, err2 := strconv.ParseInt(c.To, 10, 64)
 	return err1 == nil && err2 == nil && from-from/10_000 < to && to < from
-}
-
-// shownBefore is the value of a field in a node's View before a record.
-func (b *builder) shownBefore(r *sim.Record, field string) string {
-	for _, earlier := range slices.Backward(b.trace.Records()[:r.Seq-1]) {
-		i := slices.IndexFunc(earlier.Fields, func(f sim.Field) bool { return f.Name == field })
-		if earlier.Node == r.Node && i >= 0 {
-			return earlier.Fields[i].Value()
-		}
-	}
-	return ""
 }
 
 // changes is changesOf in a few words.
