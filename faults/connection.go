@@ -170,5 +170,3 @@ func (d *dice) connection() (c Connection, ok bool) {
 
 // needsSockets reports whether planners generate a kind only for guests that use sockets.
 func needsSockets(k Kind) bool { return faultkind.Is(k, faultkind.NeedsSockets) }
-
-func hasSockets(w *sim.World) bool { return guests.KindsOf(w.Internals().Guests()).Sockets() }

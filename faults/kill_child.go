@@ -96,7 +96,7 @@ func (KillChild) draw(d *dice) Fault {
 
 // killable lists the servers for which planners generate KillChild.
 func (m Model) killable(w *sim.World) []sim.NodeID {
-	if len(w.Internals().Guests()) == 0 || m.MinDowntime > 0 {
+	if !w.Internals().Takes().Processes || m.MinDowntime > 0 {
 		return nil
 	}
 	return slices.DeleteFunc(without(w.Servers(), m.Protected), func(id sim.NodeID) bool { return !w.Internals().Guest(uint32(id)).Native() })

@@ -24,7 +24,7 @@ const fewKinds = 6
 func (m Model) kindsInTurn(w *sim.World) []Fault {
 	all := slices.DeleteFunc(All(), func(f Fault) bool { return !m.generates(f, w) })
 	switch {
-	case m.Patterns && len(m.Kinds) <= fewKinds && len(w.Internals().Guests()) > 0:
+	case m.Patterns && len(m.Kinds) <= fewKinds && w.Internals().Cost().Costly:
 		return all
 	case m.hasThemes(w):
 		return slices.DeleteFunc(all, func(f Fault) bool { return !isOf(f, faultkind.Unthemed) })

@@ -17,7 +17,7 @@ func guestsAmong(w *sim.World, nodes []sim.NodeID) []sim.NodeID {
 // stallable lists the servers that are guests or, if there is none, the clients that are and may stall.
 // Otherwise stalls are aimed at clients like all faults.
 func (m Model) stallable(w *sim.World) []sim.NodeID {
-	if len(w.Internals().Guests()) == 0 || !m.Allows("stall") {
+	if !w.Internals().Takes().Processes || !m.Allows("stall") {
 		return nil
 	}
 	if servers := guestsAmong(w, w.Servers()); len(servers) > 0 || !m.aimsAtClients("stall") {

@@ -46,7 +46,7 @@ const guestScale = 4
 func newStepCounter(w *sim.World, st *style) *stepCounter {
 	opening := stream{seed: w.Seed(), name: "opening"} // of the world: an excerpt begins at another step in each
 	c := &stepCounter{w: w, style: st, scale: 1}
-	if len(w.Internals().Guests()) > 0 {
+	if !w.Internals().Evidence().Messages {
 		c.scale = guestScale
 	}
 	c.left = c.scale * messageCost * opening.below(st.steps)
@@ -59,7 +59,7 @@ func newStepCounter(w *sim.World, st *style) *stepCounter {
 	return c
 }
 
-func (c *stepCounter) guests() bool { return c.scale > 1 }
+func (c *stepCounter) countsPackets() bool { return c.scale > 1 }
 
 func (c *stepCounter) newScene() {
 	if c.style.dense != nil { // until a pattern has chosen an occasion
@@ -88,7 +88,7 @@ func (c *stepCounter) observe(w *sim.World, id sim.NodeID) {
 		return
 	}
 	trigger, seq := w.Trigger()
-	if c.guests() && trigger.Kind == sim.KindDeliver && trigger.Peer != id && guesttrace.Noise(w.Trace(), &sim.Record{Core: trigger}) {
+	if c.countsPackets() && trigger.Kind == sim.KindDeliver && trigger.Peer != id && guesttrace.Noise(w.Trace(), &sim.Record{Core: trigger}) {
 		return // a handshake or an acknowledgement
 	}
 	counted := id.IsServer() && c.count(id, trigger)

@@ -80,11 +80,11 @@ func drawStyle(m Model, w *sim.World, seed uint64) (st style, ok bool) {
 	st.rand = stream{seed: seed, name: "style"}
 	r := &st.rand
 	st.drawLength(m, seed)
-	if row := m.Rounds.Table.Row(seed); row.Planner != "" && m.Servers > 0 && len(w.Internals().Guests()) == 0 {
+	if row := m.Rounds.Table.Row(seed); row.Planner != "" && m.Servers > 0 && w.Internals().Takes().Orders {
 		ok = st.follow(row, m, w)
 		return st, ok
 	}
-	if m.Scenes && !m.OnlyPatterns && m.Servers > 1 && m.Rounds.Has(seed) && len(w.Internals().Guests()) == 0 {
+	if m.Scenes && !m.OnlyPatterns && m.Servers > 1 && m.Rounds.Has(seed) && w.Internals().Takes().Orders {
 		st.useRounds(m, w)
 		return st, true
 	}
@@ -160,7 +160,7 @@ func (st *style) usePatterns(m Model, w *sim.World, seed uint64) bool {
 		share = 100
 	case m.Servers == 1:
 		share = lonePatternShare
-	case len(w.Internals().Guests()) > 0:
+	case w.Internals().Cost().Costly:
 		share = guestPatternShare
 	}
 	st.drawRecovery(r)

@@ -88,7 +88,9 @@ const withoutTheme = "random patterns"
 const leastMessages = 16
 
 // hasThemes reports whether the seeds of a world take the themes.
-func (m Model) hasThemes(w *sim.World) bool { return m.Messages >= leastMessages && hasSockets(w) }
+func (m Model) hasThemes(w *sim.World) bool {
+	return m.Messages >= leastMessages && w.Internals().Takes().Connections
+}
 
 // dealTheme gives a style the theme of its seed. It reports false if the model does not allow that.
 func (st *style) dealTheme(m Model, w *sim.World, seed uint64, r *stream) bool {

@@ -62,7 +62,7 @@ func (in *Installed) Tally(drawn Model, busy func(at sim.Time) bool) []Tally {
 
 // generates reports whether a planner may generate faults of a kind for a world.
 func (m Model) generates(f Fault, w *sim.World) bool {
-	if needsSockets(f.Kind()) && !hasSockets(w) {
+	if needsSockets(f.Kind()) && !w.Internals().Takes().Connections {
 		return false
 	}
 	switch f.(type) {

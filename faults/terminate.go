@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"distsim/internal/guests"
-	"distsim/internal/guests/container"
 	"distsim/internal/plan/settings"
 	"distsim/sim"
 )
@@ -39,11 +38,11 @@ func stopOf(w *sim.World, id sim.NodeID) (stop settings.Stop, isService bool) {
 	if stop, ok := settings.Of(w).Stops[uint32(id)]; ok {
 		return stop, true
 	}
-	signal := container.SIGTERM
+	signal := guests.SIGTERM
 	if m := w.Internals().Guest(uint32(id)); m.HasImage() {
 		signal = cmp.Or(m.Programs[0].StopSignal, signal)
 	}
-	return settings.Stop{Signal: signal, Name: container.SignalName(signal), Grace: defaultGrace}, false
+	return settings.Stop{Signal: signal, Name: guests.SignalName(signal), Grace: defaultGrace}, false
 }
 
 func (Terminate) Kind() Kind       { return "terminate" }
@@ -143,5 +142,5 @@ func (Terminate) draw(d *dice) Fault {
 
 // terminable reports whether planners generate Terminate in a world. For other nodes it would be one more crash.
 func (m Model) terminable(w *sim.World) bool {
-	return len(w.Internals().Guests()) > 0 && m.MinDowntime == 0 && len(guestsAmong(w, w.Servers())) > 0
+	return w.Internals().Takes().Processes && m.MinDowntime == 0 && len(guestsAmong(w, w.Servers())) > 0
 }

@@ -6,9 +6,14 @@ import (
 
 	"distsim/internal/advice"
 	"distsim/internal/guests"
+	"distsim/internal/traits"
 )
 
 func (s internals) Guests() []*guests.Machine { return s.w.guests }
+
+func (s internals) Cost() traits.Cost         { return guests.KindsOf(s.w.guests).Traits().Cost() }
+func (s internals) Evidence() traits.Evidence { return guests.KindsOf(s.w.guests).Traits().Evidence() }
+func (s internals) Takes() traits.Faults      { return guests.KindsOf(s.w.guests).Traits().Takes() }
 
 func (s internals) Guest(id uint32) *guests.Machine {
 	for _, m := range s.w.guests {

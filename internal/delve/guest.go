@@ -27,7 +27,7 @@ func InGuest(r *run.Result, record uint64) bool {
 // CheckGuest says why [Guest] cannot stop a run at a record, or returns nil.
 func CheckGuest(r *run.Result, record uint64) error {
 	switch at := r.Trace.At(record); {
-	case !r.Guests.Sockets():
+	case !r.Evidence().Packets:
 		return errDetached
 	case at == nil:
 		return fmt.Errorf("the run ends at record %d", r.Trace.Len)

@@ -17,7 +17,7 @@ import (
 func Explained(r *run.Result, why *causes.Explanation) uint64 {
 	if u := why.Unusual; u != nil && why.Property != "panic" {
 		for _, s := range u.Steps {
-			if !r.Guests.Any() || InGuest(r, s.Record) {
+			if r.Evidence().Memory || InGuest(r, s.Record) {
 				return s.Record
 			}
 		}
@@ -38,7 +38,7 @@ func Violation(r *run.Result, property string) uint64 {
 	if f.Seq > 0 {
 		records = records[:min(f.Seq, uint64(len(records)))]
 	}
-	if r.Guests.Any() {
+	if !r.Evidence().Memory {
 		return guestViolation(r, f, records)
 	}
 	for c := r.Trace.At(f.Seq); c != nil; c = r.Trace.At(c.Cause) {

@@ -109,13 +109,9 @@ func (b *Budget) misses(done float64) bool {
 	return float64(taken)*(1-done)/done > speedUp*float64(b.Deadline.Sub(b.Last))
 }
 
-// CountedWork is what a run takes from a default budget. The work of native programs counts half as much again, as in
-// matrix.TimeOf.
+// CountedWork is what a run takes from a default budget.
 func CountedWork(r *run.Result) uint64 {
-	if r.Guests.Native {
-		return r.Work() + r.GuestWork/2
-	}
-	return r.Work()
+	return r.Work() + r.GuestWork*r.Cost().Surcharge/100
 }
 
 // WorkTime is about the CPU time of some counted work.

@@ -22,7 +22,7 @@ const UsualSuspects = "map iteration order, goroutines, the wall clock, global r
 // can repeat by chance. It says how the first rerun that differs does so, or returns "" if none does.
 // It leaves out runs with guests, which are costly, and whose maps and goroutines follow the seed.
 func Confirm(failed *run.Result, again func(run.Options) (*run.Result, error)) (difference string, err error) {
-	if failed.Guests.Any() {
+	if failed.Cost().Costly {
 		return "", nil
 	}
 	var work uint64

@@ -41,7 +41,7 @@ func (n Nearby) Find(try func(faults.Plan) *run.Result) *Variant {
 	recorded := func(p run.Property) bool {
 		return p.Undeclared() && slices.Contains(want.Properties, faults.Property{Name: p.Name, Verdict: p.Verdict.String()})
 	}
-	if !n.Passed.Guests.Any() {
+	if n.Passed.Takes().Orders {
 		for _, v := range n.unpinned() {
 			if r := try(v.Plan); r != nil && r.OutsideModel == nil && slices.ContainsFunc(r.Properties, recorded) {
 				return &v

@@ -41,7 +41,7 @@ func (s *Session) keep(r Result) {
 	if r.Run == nil {
 		return
 	}
-	if most := s.Repeat.OfHandlers; most > 0 && !s.Drawn && !r.Run.Guests.Any() {
+	if most := s.Repeat.OfHandlers; most > 0 && !s.Drawn && !r.Run.Cost().Costly {
 		isFirst = isFirst && s.index(r.Seed) < most
 	}
 	hasNone := s.Repeat.AtEnd && len(s.first) == 0 && !s.repeated && s.Batch == 1 // the test has skipped the first
@@ -124,7 +124,7 @@ func (s *Session) retrace(first *run.Result, closely bool, again func(run.Option
 	var second *run.Result
 	unsteady, err := run.Retrace(first, func(opt run.Options) (*run.Result, error) {
 		r, err := again(opt)
-		if err != nil || !opt.Shortcuts.Messages || r.Guests.Any() {
+		if err != nil || !opt.Shortcuts.Messages || !r.Evidence().Memory {
 			return r, err
 		}
 		second = r

@@ -95,7 +95,7 @@ func namesIn(saved faults.Plan, passed *run.Result) (all []name) {
 	if unpinned, ok := cause.Unpinned(saved); ok {
 		plans = append(plans, unpinned)
 	}
-	if passed.Guests.Any() {
+	if !passed.Evidence().Messages {
 		plans = nil
 	}
 	for _, p := range plans {

@@ -4,6 +4,7 @@ package kernel
 import (
 	"distsim/internal/guests"
 	"distsim/internal/kernel/startup"
+	"distsim/internal/traits"
 	"distsim/sim/history"
 )
 
@@ -12,6 +13,8 @@ const LongExchange = 100
 
 // World is what sim.World.Internals returns. Node is sim.Node, and an id is a sim.NodeID.
 type World[Node any] interface {
+	traits.Kind // of the nodes that Guests lists, and of the others
+
 	// Guests lists the machines that run guests. The caller must not change the slice.
 	// A guest whose build function is wrapped in another function is listed only once it has booted.
 	Guests() []*guests.Machine

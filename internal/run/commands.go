@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"distsim/internal/doubt"
-	"distsim/internal/guests/container"
+	"distsim/internal/guests"
 	"distsim/internal/guests/guesttrace"
 	"distsim/internal/kernel/startup"
 	"distsim/internal/plan/settings"
@@ -111,7 +111,7 @@ func (c *Coverage) commandLines() []string {
 
 // command is the test command that a mark stands for, such as main/first_schema.
 func (m Mark) command() (name string, ok bool) {
-	name, ok = strings.CutPrefix(m.Name, container.CommandProbe)
+	name, ok = strings.CutPrefix(m.Name, guests.CommandProbe)
 	return name, ok && strings.Contains(name, "/")
 }
 
@@ -122,5 +122,5 @@ func (c *Coverage) neverAsserted() (_ doubt.Doubt, found bool) {
 	}
 	d := doubt.New(doubt.NoOperations, "make sure that an assertion is reached, or turn the SDK off with an empty ANTITHESIS_SDK_LOCAL_OUTPUT",
 		"a service uses the Antithesis SDK, but no assertion was evaluated")
-	return d.With(" in %s", english.Plural(c.Runs, "run")), reached(container.UsesSDK) && !reached(container.Asserted)
+	return d.With(" in %s", english.Plural(c.Runs, "run")), reached(guests.UsesSDK) && !reached(guests.Asserted)
 }

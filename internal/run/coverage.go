@@ -13,7 +13,6 @@ import (
 	"distsim/internal/doubt"
 	"distsim/internal/evidence"
 	"distsim/internal/guests"
-	"distsim/internal/guests/container"
 	"distsim/internal/plan/matrix"
 	"distsim/sim"
 	"distsim/sim/history"
@@ -122,10 +121,10 @@ func (t *attempt) coverage(h []history.Op) *Coverage {
 	}
 	c.Faults = t.installed.Tally(drawn, func(at sim.Time) bool { return clientWaits(h, time.Duration(at)) })
 	c.ProbeRuns = probeRuns(h)
-	if len(t.world.Internals().Guests()) > 0 && sum(c.Faults, anyKind).Struck > 0 && c.ProbeRuns < len(h) && starved(h, t.result.Phases) {
+	if c.Guests && sum(c.Faults, anyKind).Struck > 0 && c.ProbeRuns < len(h) && starved(h, t.result.Phases) {
 		c.Starved = 1
 	}
-	disturbedHandlers := t.drawn && len(t.world.Internals().Guests()) == 0 && sum(c.Faults, anyKind).Struck > 0
+	disturbedHandlers := t.drawn && !c.Guests && sum(c.Faults, anyKind).Struck > 0
 	if disturbedHandlers && t.complete && c.NeedsSuccess && !c.explained && t.neverServedAgain() {
 		c.NeverServedAgain = 1
 	}
@@ -139,7 +138,7 @@ func (t *attempt) coverage(h []history.Op) *Coverage {
 	c.Overlapped = overlapped(h)
 	c.marks(t.world, t.system.Marks)
 	if t.system.Quiet == 0 { // a run that only measures the system ends before the last assertions
-		c.Marks = slices.DeleteFunc(c.Marks, func(m Mark) bool { return m.Name == container.UsesSDK })
+		c.Marks = slices.DeleteFunc(c.Marks, func(m Mark) bool { return m.Name == guests.UsesSDK })
 	}
 	c.Marks = append(c.Marks, t.result.probes...)
 	c.demands(t.system.Demand)

@@ -61,7 +61,7 @@ func (t *attempt) awaitedByClients(records uint64, end sim.Time) (due sim.Time, 
 	if t.system.Service.isDemanded() {
 		return w.Now(), true
 	}
-	if len(w.Internals().Guests()) > 0 { // see judgeWaiting
+	if !w.Internals().Evidence().Messages { // see judgeWaiting
 		return 0, false
 	}
 	nodes := w.Clients()
@@ -82,7 +82,7 @@ func (t *attempt) awaitedByClients(records uint64, end sim.Time) (due sim.Time, 
 // finishingWork is what the clients may cost after the recovery phase.
 func (t *attempt) finishingWork() uint64 {
 	work := handlerOvertime * t.Work()
-	if len(t.world.Internals().Guests()) > 0 {
+	if t.world.Internals().Cost().Costly {
 		return min(work, max(guestOvertimeWork, t.Work()))
 	}
 	return work

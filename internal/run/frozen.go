@@ -13,7 +13,7 @@ const freezeCheckRecords = 20_000
 // no real network could. It returns "" if it finds none in the first 20,000 records, or if the run has
 // reported one itself.
 func ModifiedMessage(failed *Result, again func(Options) (*Result, error)) string {
-	if failed.Guests.Any() { // guests share no memory
+	if !failed.Evidence().Memory { // guests share no memory
 		return ""
 	}
 	for i := range failed.Findings {

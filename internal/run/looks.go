@@ -24,7 +24,7 @@ type looked struct {
 // Add remembers a whole run of handlers.
 func (l *Looks) Add(r *Result) {
 	const most = 4
-	if r == nil || r.Guests.Any() || !slices.ContainsFunc(r.looks, func(x lookahead.Look) bool { return x.InVain }) {
+	if r == nil || !r.Evidence().Memory || !slices.ContainsFunc(r.looks, func(x lookahead.Look) bool { return x.InVain }) {
 		return
 	}
 	l.mu.Lock()

@@ -39,7 +39,7 @@ func pairOf(a, b uint32) nodePair { return nodePair{sim.NodeID(min(a, b)), sim.N
 
 func (l *loopWatch) look(w *sim.World, step uint64) {
 	pending := w.Internals().Pending()
-	if step-l.step < kernel.LongExchange*uint64(min(pending, l.pending)) || len(w.Internals().Guests()) > 0 {
+	if step-l.step < kernel.LongExchange*uint64(min(pending, l.pending)) || !w.Internals().Evidence().Messages {
 		return
 	}
 	exchanges, ofPair := 0, map[nodePair]int{}

@@ -277,7 +277,7 @@ func (t *attempt) lookAhead(mayKeep bool, resume func(until sim.Time) bool) (end
 func (t *attempt) resumeWithinLimits(resume func(until sim.Time) bool) (ended bool) {
 	w, g := t.world, &t.guard
 	from, before, known := w.Now(), g.workOf(w), len(w.Violations())
-	if len(w.Internals().Guests()) == 0 {
+	if !w.Internals().Cost().Costly {
 		return resume(from + overtime)
 	}
 	least := max(t.overtime.healed+usualTimers, from+usualTimers/2)
@@ -337,7 +337,7 @@ func (t *attempt) overtimeWork() uint64 {
 	switch {
 	case t.opt.Brief:
 		return sofar/2 + 1
-	case len(t.world.Internals().Guests()) > 0:
+	case t.world.Internals().Cost().Costly:
 		return max(guestOvertimeWork, sofar)
 	}
 	return max(handlerOvertimeMin, handlerOvertime*sofar)

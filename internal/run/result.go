@@ -19,6 +19,7 @@ import (
 	"distsim/internal/plan/matrix"
 	"distsim/internal/plan/planerr"
 	"distsim/internal/plan/settings"
+	"distsim/internal/traits"
 	"distsim/sim"
 	"distsim/sim/history"
 )
@@ -66,7 +67,7 @@ type Facts struct {
 	Auditor          sim.NodeID // the last of Clients, if the audit has begun; else 0
 	SetupClient      sim.NodeID // of System.Setup; 0: none
 
-	Guests guests.Kinds // which kinds of guests the run has; zero: only handlers
+	Guests guests.Kinds // the source of the answers of Cost, Evidence and Takes; zero: only handlers
 
 	// GuestWork is what the guests of the run cost, as the number of trace records that take about as long to
 	// simulate. It is the same on every machine. 0: there are no guests.
@@ -150,6 +151,15 @@ const (
 	OfRatio   Unit = "ratio"
 	OfSamples Unit = "samples" // spans of virtual time
 )
+
+// Cost implements traits.Kind.
+func (f *Facts) Cost() traits.Cost { return f.Guests.Traits().Cost() }
+
+// Evidence implements traits.Kind.
+func (f *Facts) Evidence() traits.Evidence { return f.Guests.Traits().Evidence() }
+
+// Takes implements traits.Kind.
+func (f *Facts) Takes() traits.Faults { return f.Guests.Traits().Takes() }
 
 // Work is what the run costs a budget: its trace records, and the work of its guests and checkers.
 func (r *Result) Work() uint64 { return r.Trace.Len + r.GuestWork + r.CheckerWork }

@@ -51,7 +51,7 @@ func LibraryHint(r *Result) string {
 	if len(calls) > 0 {
 		hint = "\n  the nodes may reach these calls, which the seed does not decide: " + english.Some(calls, most)
 	}
-	if !r.Guests.Any() {
+	if r.Evidence().Memory {
 		hint += randomHint()
 	}
 	return hint
@@ -94,17 +94,17 @@ func compareRuns(first, second *Result, again func(Options) (*Result, error), cl
 	if changed := changedBetween(first, second); !same && changed != nil {
 		return nil, fmt.Errorf("two runs of one plan differ, because real files have changed in between: %s; run it again", someFiles(changed))
 	}
-	if same && closely && !first.Guests.Any() { // the hash covers the payloads of guests
+	if same && closely && first.Evidence().Memory { // the hash covers the payloads of guests
 		same, err = fingerprintsAgree(first, again)
 	}
 	if same || err != nil {
 		return nil, err
 	}
-	a, b, err := twice(again, Options{Fingerprint: !first.Guests.Any(), Records: true})
+	a, b, err := twice(again, Options{Fingerprint: first.Evidence().Memory, Records: true})
 	if err != nil {
 		return nil, err
 	}
-	if d := sim.Diverge(a.Trace, b.Trace); !d.Same && first.Guests.Any() {
+	if d := sim.Diverge(a.Trace, b.Trace); !d.Same && !first.Evidence().Memory {
 		return diverged(d, inGuests), nil
 	} else if !d.Same {
 		return diverged(d, likely(&d)), nil

@@ -13,7 +13,7 @@ import (
 // recordSemantics names the semantics in the result's plan, if the first ones could give another run, and the file
 // system if it applies.
 func (t *attempt) recordSemantics(r *Result) {
-	mounts := r.Guests.Any() || t.settings.MountsHandlers
+	mounts := r.Takes().Sectors || t.settings.MountsHandlers
 	disturbs := func(o faults.Override) bool { return o.ID.Purpose == sim.ForLoss || o.ID.Purpose == sim.ForLatency }
 	facts := t.facts()
 	if !t.rules.AreFirst() && (mounts || t.prolonged || t.keepsGuarantees() || facts.NoPowerLoss || facts.Protocol || t.system.Audit != nil || slices.ContainsFunc(t.plan.Overrides, disturbs)) {

@@ -115,7 +115,7 @@ func (t *attempt) settleTime() (length time.Duration, chosen bool) {
 	switch length := cmp.Or(t.plan.Settle, t.system.Settle); {
 	case length != 0:
 		return length, true
-	case len(t.world.Internals().Guests()) > 0:
+	case !t.world.Internals().Evidence().Messages:
 		return max(guestSettle, t.system.Model.Long+5*time.Second), false
 	}
 	return t.system.Quiet, false

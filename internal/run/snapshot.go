@@ -15,7 +15,7 @@ import (
 // be shown asks them.
 
 func (t *attempt) takesSnapshots() bool {
-	return (t.opt.Records || t.settings.KeepsRecords) && !t.opt.Brief && len(t.world.Internals().Guests()) > 0
+	return (t.opt.Records || t.settings.KeepsRecords) && !t.opt.Brief && t.world.Internals().Evidence().Stacks
 }
 
 // snapshot notes what all guests wait for as their time is up, before the run goes on.

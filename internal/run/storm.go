@@ -55,7 +55,7 @@ func (s *stormWatch) look(w *sim.World) {
 		s.explained, s.began = 0, 0
 		return
 	}
-	if growth <= 0 || len(w.Internals().Guests()) > 0 {
+	if growth <= 0 || !w.Internals().Evidence().Messages {
 		return
 	}
 	step, sends := mostProlific(w.Trace().Last(lookAgain))

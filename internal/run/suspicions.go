@@ -29,7 +29,7 @@ var experiments = []experiment{
 
 // HasSuspicions reports whether TestSuspicions has anything to test. It is not part of the API.
 func (r *Result) HasSuspicions() bool {
-	return r.request != nil && len(r.Findings) == 0 && !r.Guests.Any() && len(r.mistakes.Suspicions) > 0
+	return r.request != nil && len(r.Findings) == 0 && r.Evidence().Memory && len(r.mistakes.Suspicions) > 0
 }
 
 // SharesMemory reports whether one of those is about memory that the run has seen to change. It is not part of the API.
@@ -157,9 +157,9 @@ func (r *Result) notesOnSource() (all doubt.List) {
 		switch d := s.Doubt(); {
 		case s.Input == source.NoInput || r.Coverage.Accepted.Has(d.Name):
 			all.Add(d)
-		case r.Guests.Any() && d.Name == doubt.SharedMemory: // the run has seen it
+		case !r.Evidence().Memory && d.Name == doubt.SharedMemory: // the run has seen it
 			all.Add(d)
-		case s.Untestable || r.Guests.Any() || len(r.Findings) > 0:
+		case s.Untestable || !r.Evidence().Memory || len(r.Findings) > 0:
 			d.Name = doubt.Note
 			all.Add(d)
 		}

@@ -16,7 +16,7 @@ func (m *message) counterexample(s *small) {
 		return
 	}
 	m.outline(s.why.Outline(textWidth))
-	if s.run.Guests.Sockets() {
+	if s.run.Evidence().Packets {
 		m.ofGuests(s)
 	}
 	m.age(s.run)

@@ -19,7 +19,7 @@ func (s site) debug(file string, r *run.Result, record uint64) string {
 	if record == 0 {
 		return ""
 	}
-	if r.Guests.Any() {
+	if !r.Evidence().Memory {
 		return fmt.Sprintf("%s replay %s --break %d", s.simctl(), s.fromRoot(file), record)
 	}
 	return delve.Test(s.pkg, s.test, filepath.ToSlash(file), record)
@@ -69,7 +69,7 @@ func (r *runner) debugGuest(t testing.TB, plan faults.Plan) error {
 	if err != nil {
 		return err
 	}
-	if err := delve.Guest(usual, r.order.breakAt, rerun, os.Stderr); err != nil && !usual.Guests.Any() {
+	if err := delve.Guest(usual, r.order.breakAt, rerun, os.Stderr); err != nil && usual.Evidence().Memory {
 		fatalf(t, "simtest: SIM_BREAK=%d: %v", r.order.breakAt, err)
 	} else if err != nil {
 		fmt.Print(printable("simtest: SIM_BREAK=%d: %v\n", r.order.breakAt, err))

@@ -86,7 +86,7 @@ func (r *runner) withReport(plan string, report page.Run) files {
 		f.history = r.site.visualize(plan)
 	}
 	report.Shows, report.Replay = r.site.pkg, f.replay
-	if !report.Result.Guests.Any() {
+	if !report.Result.Cost().Costly {
 		report.Why += r.totals()
 	}
 	var text bytes.Buffer

@@ -23,11 +23,11 @@ func work(d time.Duration) uint64 { return max(uint64(d.Seconds()*recordsPerSeco
 // budgets are the work for shrinking a failed run, and that for each later step. Seeds in parallel share the
 // budget, unless the test has guests or keeps going.
 func (r *runner) budgets(failed *run.Result, limit time.Duration) (shrink, later uint64) {
-	if failed.Guests.Any() && os.Getenv("SIM_SHRINK") == "" {
+	if failed.Cost().Costly && os.Getenv("SIM_SHRINK") == "" {
 		limit = guestShrink
 	}
 	switch {
-	case failed.Guests.Any():
+	case failed.Cost().Costly:
 		return work(limit), work(limit / 3)
 	case r.inBatches() && !r.hunt.KeepGoing:
 		limit /= parallelShare

@@ -11,7 +11,6 @@ import (
 	"distsim/faults"
 	"distsim/internal/advice"
 	"distsim/internal/doubt"
-	"distsim/internal/guests"
 	"distsim/internal/hunt"
 	"distsim/internal/run"
 	"distsim/sim"
@@ -118,7 +117,7 @@ func (c resolved) inapplicable(w *sim.World) (all doubt.List) {
 	if c.Faults.Allows("recreate") && !slices.ContainsFunc(w.Servers(), hasImage) {
 		all.Add(doubt.New(doubt.UnusedSetting, "remove recreate from Config.Faults.Kinds", "the fault recreate cannot apply, since no unprotected server runs a container image"))
 	}
-	if c.Faults.Allows("drop_connection") && !guests.KindsOf(w.Internals().Guests()).Sockets() {
+	if c.Faults.Allows("drop_connection") && !w.Internals().Takes().Connections {
 		all.Add(doubt.New(doubt.UnusedSetting, "remove drop_connection from Config.Faults.Kinds", "the fault drop_connection cannot apply, since no node has sockets"))
 	}
 	return all

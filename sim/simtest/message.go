@@ -64,7 +64,7 @@ func (o *Outcome) write(whole bool, width int) string {
 	if o.Failed() && hanglimit.Reached(o.Findings[0].Property, o.Findings[0].Detail) {
 		m.line(1, "ERROR: %s", hanglimit.Remedy)
 	}
-	if o.Failed() && o.Result.Guests.Any() && !whole { // their stacks, calls and records are long
+	if o.Failed() && o.Result.Evidence().Stacks && !whole { // their stacks, calls and records are long
 		return fitted(m.String(), width)
 	}
 	return m.String()
@@ -303,7 +303,7 @@ func (m *message) records(until uint64) {
 	}
 	var last []string
 	clocks := wallclock.Of(tr)
-	guests, routine := guesttrace.HasGuests(tr), routineLines(tr, until)
+	guests, routine := guesttrace.EvidenceOf(tr).Packets, routineLines(tr, until)
 	for i := len(rs) - 1; i >= 0 && len(last) < recordsShown; i-- {
 		if r := &rs[i]; r.Seq <= until && r.Kind != sim.KindDraw && !(guests && guesttrace.Noise(tr, r)) && !routine[r.Seq] {
 			last = append(last, phrase.Cut(m.names.In(clocks.In(tr.Describe(r))), longestEvidence))
@@ -321,7 +321,7 @@ func (m *message) records(until uint64) {
 // routineLines are the records of guests' log lines that say nothing about a failure, such as those of every boot.
 func routineLines(tr *sim.Trace, until uint64) map[uint64]bool {
 	lines := map[uint64]bool{}
-	if !guesttrace.HasGuests(tr) {
+	if !guesttrace.EvidenceOf(tr).Packets {
 		return lines
 	}
 	for _, e := range activity.Of(tr, until) {

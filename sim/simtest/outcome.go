@@ -158,18 +158,20 @@ func findingOf(f *run.Finding) Finding {
 // mostRecords keeps the records of a run with guests within a few gigabytes. A loop that logs to a file can make far more.
 const mostRecords = 8_000_000
 
-func (o *Outcome) tooLong() bool { return o.Result.Guests.Any() && o.Result.Trace.Len > mostRecords }
+func (o *Outcome) tooLong() bool {
+	return !o.Result.Evidence().Messages && o.Result.Trace.Len > mostRecords
+}
 
 // endsInStorm reports whether the messages of handlers have multiplied. Each rerun takes seconds.
 func (o *Outcome) endsInStorm() bool {
 	isStorm := func(f run.Finding) bool { return f.Property == evidence.StormProperty }
-	return !o.Result.Guests.Any() && slices.ContainsFunc(o.Result.Findings, isStorm)
+	return o.Result.Evidence().Messages && slices.ContainsFunc(o.Result.Findings, isStorm)
 }
 
 // recorded is a failed outcome with every record of its run, for which the plan runs
 // again. A run that takes another course then has found a bug by itself.
 func (o *Outcome) recorded(tr *trial) *Outcome {
-	if o.Failed() && tr.told && o.Result.Guests.Sockets() { // the cause may lie far before the part that a transcript shows
+	if o.Failed() && tr.told && o.Result.Evidence().Packets { // the cause may lie far before the part that a transcript shows
 		o.stories = o.Result.Stories()
 	}
 	if !o.Failed() || tr.told {
@@ -186,7 +188,7 @@ func (o *Outcome) recorded(tr *trial) *Outcome {
 		return o
 	}
 	again, d, err := run.Repeat(o.Result, func(opt run.Options) (*run.Result, error) { return tr.again(o.Result, opt) })
-	if err == nil && !again.Guests.Any() && again.Coverage != nil {
+	if err == nil && again.Evidence().Memory && again.Coverage != nil {
 		o.mistakes = again.Coverage.Doubts.Only(func(d doubt.Doubt) bool { return d.Name.Kind().Class >= doubt.Mistake })
 	}
 	switch {
@@ -208,7 +210,7 @@ func (o *Outcome) recorded(tr *trial) *Outcome {
 func (o *Outcome) takeStacks(recorded *run.Result) {
 	for i := range o.Findings {
 		for _, f := range recorded.Findings {
-			if own := &o.Findings[i]; recorded.Guests.Any() && f.Property == own.Property && f.Stack != "" {
+			if own := &o.Findings[i]; recorded.Evidence().Stacks && f.Property == own.Property && f.Stack != "" {
 				own.Stack = f.Stack
 			}
 		}
@@ -218,7 +220,7 @@ func (o *Outcome) takeStacks(recorded *run.Result) {
 // unsteady says that the plan did not repeat its own run.
 func (o *Outcome) unsteady(how string) *Outcome {
 	suspects := hunt.UsualSuspects
-	if o.Result.Guests.Any() {
+	if !o.Result.Evidence().Memory {
 		suspects = "a guest that acts on a memory address, and for arguments, variables or files that change between runs"
 	}
 	f := Finding{Property: "deterministic", Verdict: checker.Violated, At: o.World.Now(), Detail: "a second run of the same plan diverged: " + how +

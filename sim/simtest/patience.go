@@ -20,7 +20,7 @@ func (p *patience) note(r *run.Result) bool {
 		return false
 	}
 	hangs := func(f run.Finding) bool { return f.Property == run.HangProperty }
-	if r != nil && !r.Guests.Any() && slices.ContainsFunc(r.Findings, hangs) {
+	if r != nil && r.Evidence().Memory && slices.ContainsFunc(r.Findings, hangs) {
 		p.lost.Store(true)
 	}
 	return p.lost.Load()

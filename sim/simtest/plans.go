@@ -131,16 +131,16 @@ func (c resolved) space(build func(w *sim.World)) (resolved, error) {
 	if system.Script != nil {
 		space.Script = system.Script(1)
 	}
-	if len(w.Internals().Guests()) == 0 {
+	if !w.Internals().Takes().Processes {
 		space.Config = space.withoutGuests()
 	} else if !slices.ContainsFunc(w.Internals().Guests(), (*guests.Machine).Native) {
 		space.Config = space.Without("kill_child")
 	}
-	if !guests.KindsOf(w.Internals().Guests()).Sockets() {
+	if !w.Internals().Takes().Connections {
 		space.Config = space.withoutSockets()
 	}
 	adapts := c.Adapt && c.Chaos == 0
-	if !adapts && len(w.Internals().Guests()) == 0 && system.Setup == nil && c.AtRest == nil && system.Audit == nil {
+	if !adapts && !w.Internals().Takes().Processes && system.Setup == nil && c.AtRest == nil && system.Audit == nil {
 		return space, nil
 	}
 	r := c.control(*system)

@@ -19,7 +19,7 @@ const (
 
 // fitScreen makes the report of a failed run of handlers brief, given its footer.
 func (r *runner) fitScreen(o *Outcome, a attempt, footer string) {
-	if testing.Verbose() || a.whole || o.Result.Guests.Any() {
+	if testing.Verbose() || a.whole || o.Result.Evidence().Stacks {
 		return
 	}
 	room := screenLines - frameLines - strings.Count(footer, "\n")

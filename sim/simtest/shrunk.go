@@ -81,7 +81,7 @@ func (r *runner) analyze(t testing.TB, o *Outcome, file string, budget time.Dura
 	if !o.mayRerun() {
 		return
 	}
-	shrinks := file != "" && budget > 0 && (!o.Result.Guests.Any() || !o.hangsForGood())
+	shrinks := file != "" && budget > 0 && (o.Result.Evidence().Memory || !o.hangsForGood())
 	if shrinks && !o.hangsForGood() && !shrunk.Name.MatchString(file) {
 		r.sayAtOnce(t, o, file)
 	}
@@ -169,7 +169,7 @@ func (r *runner) steps(t testing.TB, o *Outcome, budget time.Duration, isShrunk 
 			Explain: true, TextOnly: true, NoRates: true, Rank: true, Certify: true,
 		},
 		Time:          o.timeLimit(budget),
-		RankFirst:     !o.Result.Guests.Any(),
+		RankFirst:     !o.Result.Cost().Costly,
 		Stop:          func() bool { return late() },
 		SearchStopped: whyStopped,
 		LaterStopped:  whyStopped,
@@ -194,7 +194,7 @@ func (r *runner) steps(t testing.TB, o *Outcome, budget time.Duration, isShrunk 
 
 // timeLimit is that from a failed run to its report. One run of guests may take longer than a default, so they have none.
 func (o *Outcome) timeLimit(budget time.Duration) analysis.TimeLimit {
-	if o.Result.Guests.Any() || o.since == nil || hunt.Untimed() {
+	if o.Result.Cost().Costly || o.since == nil || hunt.Untimed() {
 		return analysis.TimeLimit{}
 	}
 	if budget == defaultShrink && os.Getenv("SIM_SHRINK") == "" {

@@ -24,7 +24,7 @@ func (m *message) stack(stack string, room int) {
 	}
 	switch {
 	case m.whole:
-	case m.o.Result.Guests.Any():
+	case m.o.Result.Evidence().Stacks:
 		lines = stacks.Within(lines, room-1)
 		if lines == nil {
 			m.line(1, "stack: no room%s", stacks.Rest)

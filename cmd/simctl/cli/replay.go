@@ -164,7 +164,7 @@ func asExpected(r *scenarios.Run, e *faults.Expect) *replayDocument {
 	doc := &replayDocument{Report: r.Report, Differences: []run.Difference{}}
 	if e != nil {
 		doc.Differences, doc.HashCompared = cause.Differences(r.Result, e)
-		doc.noCause = len(e.Causes) == 0 && r.Result.Guests.Sockets() && r.Result.Verdict().Broken()
+		doc.noCause = len(e.Causes) == 0 && r.Result.Evidence().Causes && r.Result.Verdict().Broken()
 		doc.edited, doc.ChangedFiles = e.Edited, r.Result.ChangedFiles(e)
 		doc.noHash = e.Hash == ""
 		doc.onlyHash = r.Result.Plan.Scenario == "compose" && len(doc.Differences) == 1 && doc.Differences[0].What == "trace hash"

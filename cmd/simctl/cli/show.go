@@ -67,7 +67,7 @@ func (a *app) showReport(r *scenarios.Report, v verdict, recorded *scenarios.Run
 
 // showLookups lists those that have failed before a violation.
 func (a *app) showLookups(r *run.Result) {
-	if r == nil || len(r.Findings) == 0 || !r.Guests.Sockets() {
+	if r == nil || len(r.Findings) == 0 || !r.Evidence().Packets {
 		return
 	}
 	for _, line := range guesttrace.NameLines(r.Trace, r.Findings[0].Seq) {

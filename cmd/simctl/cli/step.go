@@ -32,7 +32,7 @@ func checkSteps(cmd *cobra.Command) error {
 
 // steps goes through a recorded run as the standard input says.
 func (a *app) steps(file *subject.Plan, recorded *scenarios.Run, f *replayFlags) error {
-	fields := !recorded.Result.Guests.Any() && f.breakAt == "" // a debugger would stop in the second run too
+	fields := recorded.Result.Evidence().Memory && f.breakAt == "" // a debugger would stop in the second run too
 	if fields {
 		readFields(file, recorded.Result)
 		readDisplayed(file.Scenario, recorded.Result)

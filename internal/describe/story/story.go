@@ -85,7 +85,7 @@ type Teller struct {
 func New(trace *sim.Trace, servers, clients []sim.NodeID) *Teller {
 	clients = guesttrace.Involved(trace, clients)
 	t := &Teller{trace: trace, servers: servers, clients: clients, machines: phrase.Nodes(slices.Concat(servers, clients)), index: causalslice.NewIndex(trace),
-		cast: newCast(trace), faults: faultindex.Of(trace), logs: map[uint64]string{}, guests: guesttrace.HasGuests(trace), consoles: guesttrace.HasConsoles(trace)}
+		cast: newCast(trace), faults: faultindex.Of(trace), logs: map[uint64]string{}, guests: guesttrace.EvidenceOf(trace).Packets, consoles: guesttrace.HasConsoles(trace)}
 	t.names = nodenames.Of(trace)
 	t.replicas = guesttrace.ReplicaChanges(trace)
 	t.wall = wallclock.Of(trace)

@@ -102,7 +102,7 @@ func Explains(v sim.Violation) bool { return v.Stalled || v.Property == guests.D
 // something that will never come, it adds the nodes that are stuck although nothing visibly waits for them, such as workers.
 func Of(t *sim.Trace, v sim.Violation) []Wait {
 	final := FinalSnapshot(t)
-	if final == nil || !Explains(v) || !guesttrace.HasGuests(t) || uint64(len(t.Records())) < final.Record {
+	if final == nil || !Explains(v) || !guesttrace.EvidenceOf(t).Packets || uint64(len(t.Records())) < final.Record {
 		return nil
 	}
 	c := newChain(t, final)

@@ -20,7 +20,7 @@ type Clocks struct {
 // Of reads a trace. Without records, all clocks seem exact.
 func Of(t *sim.Trace) *Clocks {
 	c := &Clocks{trace: t, start: t.Date, changes: map[sim.NodeID][]*sim.Record{}}
-	c.verbatim = guesttrace.HasGuests(t) || guesttrace.HasConsoles(t)
+	c.verbatim = !guesttrace.EvidenceOf(t).Messages
 	if c.start.IsZero() {
 		c.start = time.Unix(0, sim.WallEpoch)
 	}

@@ -87,7 +87,7 @@ const (
 // Of returns the account of a run that violates a property. It runs the plan once more to read the nodes' fields,
 // and before that if the run has no records. It returns nil for a run with guests, or if the property holds.
 func Of(again func(faults.Plan, run.Options) (*run.Result, error), r *run.Result, property string) *Account {
-	if r.Guests.Any() || !r.Verdict().Broken() || property == run.HangProperty {
+	if !r.Evidence().Memory || !r.Verdict().Broken() || property == run.HangProperty {
 		return nil
 	}
 	if len(r.Trace.Records()) == 0 {

@@ -29,21 +29,10 @@ type Options struct {
 	NoRates bool
 }
 
-const (
-	defaultBudget = 5_000_000
-	guestBudget   = 16_000_000
-	consoleBudget = 12_000_000 // their shrunk runs are short, and a learner is waiting
-)
-
 // Explain says why a finished run has violated a property. Its plan must list its faults, and its records
 // must have been kept.
 func Explain(s reduce.Subject, failing *run.Result, property string, o Options) (*Explanation, error) {
-	if failing.Guests.Console {
-		o.Budget = cmp.Or(o.Budget, consoleBudget)
-	} else if failing.Guests.Any() {
-		o.Budget = cmp.Or(o.Budget, guestBudget)
-	}
-	o.Budget = cmp.Or(o.Budget, defaultBudget)
+	o.Budget = cmp.Or(o.Budget, failing.Cost().Explanation)
 	e := &explainer{subject: s, result: failing, plan: failing.Plan.Clone(), o: o}
 	e.judge = reduce.NewJudge(reduce.Subject{Run: e.run, Sizes: s.Sizes}, failing, property)
 	e.plan.Expect = nil
@@ -91,7 +80,7 @@ func (e *explainer) explain() *Explanation {
 	detail := names.In(e.finding.Detail)
 	out := &Explanation{Property: e.finding.Property, Headline: detail, Promise: story.Promise(e.finding.Property), Detail: detail,
 		Size: Size{len(e.result.Servers), len(e.result.Clients), len(e.plan.Faults) + len(e.plan.Overrides), e.operations(), e.records()}, Plan: e.plan}
-	out.guests = e.result.Guests.Sockets()
+	out.guests = e.result.Evidence().Packets
 	e.explainOutline(out)
 	if out.Nearest != nil {
 		names.Replace(&out.Nearest.Text)
@@ -101,7 +90,7 @@ func (e *explainer) explain() *Explanation {
 
 // records counts those up to the failure as shrinking does: of a stall, until it is plain to see.
 func (e *explainer) records() uint64 {
-	if e.finding.Verdict == checker.Stalled && (!e.result.Guests.Sockets() || e.finding.Property == faults.ProgressProperty && !e.over()) {
+	if e.finding.Verdict == checker.Stalled && (!e.result.Cost().Lingers || e.finding.Property == faults.ProgressProperty && !e.over()) {
 		if seen, fails := e.fails(e.plan.Clone()); fails {
 			return seen.Records
 		}
@@ -117,7 +106,7 @@ func (e *explainer) operations() int {
 
 // over reports whether the budget is spent. With guests it must have room for a whole rerun.
 func (e *explainer) over() bool {
-	return e.spent >= e.o.Budget || e.result.Guests.Sockets() && e.spent+e.result.Work() > e.o.Budget || e.interrupted()
+	return e.spent >= e.o.Budget || e.result.Cost().Lingers && e.spent+e.result.Work() > e.o.Budget || e.interrupted()
 }
 
 func (e *explainer) interrupted() bool { return e.o.Stop != nil && e.o.Stop() }

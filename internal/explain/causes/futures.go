@@ -67,7 +67,7 @@ func (e *explainer) foresee(steps []Step, n int) *int {
 // affordable is how many reruns each of n points can have, with a fifth of the remaining budget to spare.
 func (e *explainer) affordable(n int) int {
 	const fewest = 4 // for a fail rate
-	if !e.result.Guests.Any() {
+	if !e.result.Cost().Costly {
 		return futures
 	}
 	left := (e.o.Budget - min(e.spent, e.o.Budget)) / 5 * 4

@@ -44,7 +44,7 @@ func (e *explainer) nearest() *Nearest {
 // stopped are the messages that did not arrive: those first that the end rests on, and the latest first.
 func (e *explainer) stopped() []*sim.Record {
 	var named, others []*sim.Record
-	if e.result.Guests.Sockets() { // TCP resends them
+	if e.result.Evidence().Packets { // TCP resends them
 		return nil
 	}
 	start := causalslice.OfViolation(e.finding.Violation)

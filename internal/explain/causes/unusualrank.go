@@ -23,6 +23,12 @@ type RankOptions struct {
 	Spent func() uint64 // see rank.Options
 }
 
+// The default budgets of a ranking by the fields of nodes, and of one by packets and log lines.
+const (
+	defaultRankBudget = 5_000_000
+	packetsRankBudget = 8_000_000
+)
+
 // Rank finds the unusual steps of a small run that violates a property, by comparing it with other runs of
 // a system in this process. The run's plan must list its faults, and its records must have been kept. Rank
 // returns nil if it was stopped, or if a run without guests has more records than a fortieth of the budget.
@@ -33,9 +39,9 @@ func Rank(s reduce.Subject, failing *run.Result, property string, o RankOptions)
 	var ranked []rank.Step
 	var ok bool
 	s = s.BriefFor(failing)
-	bounds := rank.Options{Property: property, Budget: cmp.Or(o.Budget, defaultBudget), Stop: o.Stop, Shown: o.Shown, Spent: o.Spent}
-	if failing.Guests.Sockets() {
-		bounds.Budget = cmp.Or(o.Budget, guestBudget/2)
+	bounds := rank.Options{Property: property, Budget: cmp.Or(o.Budget, defaultRankBudget), Stop: o.Stop, Shown: o.Shown, Spent: o.Spent}
+	if failing.Evidence().Packets {
+		bounds.Budget = cmp.Or(o.Budget, packetsRankBudget)
 		ranked, ok = rank.Guests(s, failing, bounds)
 	} else {
 		ranked, ok = rank.Rank(s, failing.Plan, bounds)
@@ -66,7 +72,7 @@ func Rank(s reduce.Subject, failing *run.Result, property string, o RankOptions)
 }
 
 // MostRanked is how many records a run may have up to its violation for [Rank] with a budget; 0 is the default.
-func MostRanked(budget uint64) uint64 { return rank.Longest(cmp.Or(budget, defaultBudget)) }
+func MostRanked(budget uint64) uint64 { return rank.Longest(cmp.Or(budget, defaultRankBudget)) }
 
 // stepText names the handler of a step by its message, and lists the first changes of the node's fields.
 func stepText(t *sim.Trace, clocks *wallclock.Clocks, r *sim.Record, changes []string) string {

@@ -17,7 +17,7 @@ func (e *explainer) without(some func(*fact) bool) {
 		}
 		p := e.plan.Clone()
 		f.drop(&p)
-		e.thorough, e.violated = f.Fault && e.result.Guests.Sockets(), ""
+		e.thorough, e.violated = f.Fault && e.result.Evidence().Causes, ""
 		seen, fails := e.fails(p)
 		e.thorough = false
 		switch {
@@ -42,7 +42,7 @@ func (e *explainer) without(some func(*fact) bool) {
 
 // overFor is over, but with guests the reruns without each fault may overdraw the budget.
 func (e *explainer) overFor(f *fact) bool {
-	if f.Fault && e.result.Guests.Any() {
+	if f.Fault && e.result.Cost().Costly {
 		return e.interrupted() || e.spent > 0 && e.spent+e.result.Work() > max(e.o.Budget, reruns.ForFaults)
 	}
 	return e.over()

@@ -65,14 +65,14 @@ func (b *builder) test(o Options) needs {
 		n.tested, n.each = true, true
 		return n
 	}
-	if b.subject.Run == nil || plan.Faults == nil || b.result.Guests.Any() && o.Budget == 0 || b.finding.Property == run.HangProperty {
+	if b.subject.Run == nil || plan.Faults == nil || b.result.Cost().Costly && o.Budget == 0 || b.finding.Property == run.HangProperty {
 		return n
 	}
 	if n.pinned {
 		var shown []uint64
 		all, shown = b.shownCauses(all)
 		if len(all) > mostFaults {
-			if !b.result.Guests.Any() {
+			if !b.result.Cost().Costly {
 				(&tester{builder: b, all: all, judge: reduce.NewJudge(b.subject, b.result, b.finding.Property)}).testLast(&n)
 			}
 			n.records, n.count, n.tested = shown, len(shown), true
@@ -82,7 +82,7 @@ func (b *builder) test(o Options) needs {
 	t := &tester{builder: b, all: all, judge: reduce.NewJudge(b.subject, b.result, b.finding.Property), o: o}
 	needed, complete := t.least()
 	n.count = len(needed)
-	if n.count > mostFaults && !complete && !n.pinned && !b.result.Guests.Any() {
+	if n.count > mostFaults && !complete && !n.pinned && !b.result.Cost().Costly {
 		t.testLast(&n)
 		return n
 	}
@@ -99,7 +99,7 @@ func (b *builder) test(o Options) needs {
 		n.marked = t.indispensable(needed)
 	}
 	n.stop.test(b, t.only(needed), o)
-	if complete && len(needed) <= mostTwins && !b.result.Guests.Any() {
+	if complete && len(needed) <= mostTwins && !b.result.Cost().Costly {
 		n.twins = t.twins(needed)
 	}
 	return n

@@ -58,7 +58,7 @@ func Of(s reduce.Subject, r *run.Result, property string, o Options) *story.Stor
 		return nil
 	}
 	b := &builder{
-		sockets: r.Guests.Sockets(), subject: s, result: r, finding: r.Properties[at].Finding, trace: r.Trace, summary: stories[i],
+		sockets: r.Evidence().Packets, subject: s, result: r, finding: r.Properties[at].Finding, trace: r.Trace, summary: stories[i],
 		teller: story.New(r.Trace, r.Servers, r.Clients), names: nodenames.Of(r.Trace), clocks: wallclock.Of(r.Trace),
 	}
 	b.faults = b.teller.Faults()
@@ -214,7 +214,7 @@ func (b *builder) addSummary() {
 func (b *builder) isBareMessage(s story.Step) bool {
 	node := b.names.In(b.trace.At(s.Record).Node.String())
 	bare := strings.HasPrefix(s.Text, node+" receives from ") || strings.HasPrefix(s.Text, node+" sends to ")
-	return bare && s.Note == "" && b.finding.Verdict != checker.Stalled && !b.result.Guests.Any()
+	return bare && s.Note == "" && b.finding.Verdict != checker.Stalled && b.result.Evidence().Messages
 }
 
 // isPlanned reports whether a record begins or ends a fault of the plan that the outline does not name. If the failure

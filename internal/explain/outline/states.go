@@ -32,7 +32,7 @@ func (b *builder) readValues(s *stall) {
 	if b.result.Plan.Calm { // it has probably been shrunk, so its nodes are small
 		lastSteps = 3000
 	}
-	if b.subject.Run == nil || b.result.Guests.Any() || b.finding.Property == run.HangProperty {
+	if b.subject.Run == nil || !b.result.Evidence().Memory || b.finding.Property == run.HangProperty {
 		return
 	}
 	reader := &values.Reader{}

@@ -29,7 +29,7 @@ func (b *builder) stopped() stop {
 
 // test runs a failing plan with a liveness check that leaves all servers healthy.
 func (s *stop) test(b *builder, plan faults.Plan, o Options) {
-	if s.words == "" || b.subject.Run == nil || b.result.Guests.Any() || b.finding.Property == run.HangProperty || o.Stop != nil && o.Stop() {
+	if s.words == "" || b.subject.Run == nil || b.result.Cost().Costly || b.finding.Property == run.HangProperty || o.Stop != nil && o.Stop() {
 		return
 	}
 	healthy := reduce.Subject{Run: func(plan faults.Plan, opt run.Options) (*run.Result, error) {

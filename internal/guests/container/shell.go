@@ -28,13 +28,3 @@ type Listener interface {
 
 // A Node is the sim.Node of a native program. With a Listener, set before it boots, it is a Shell.
 type Node interface{ SetListener(Listener) }
-
-// The coverage points of services, which programs in a Go test do not have.
-const (
-	SetupComplete = "antithesis: setup_complete"
-	UsesSDK       = "antithesis: an SDK is loaded" // only with Options.NeedsAssertions
-	Asserted      = "antithesis: an assertion is evaluated"
-
-	// CommandProbe precedes the name of a test command that has begun. It also begins the property of its exit status.
-	CommandProbe = "command: "
-)

@@ -8,17 +8,20 @@ import (
 
 	"distsim/internal/guests"
 	"distsim/internal/lazyregexp"
+	"distsim/internal/traits"
 	"distsim/sim"
 )
 
-// HasGuests reports whether a guest that talks through sockets has booted in a run.
-func HasGuests(t *sim.Trace) bool {
-	return slices.ContainsFunc(t.Names, func(n sim.Name) bool { return n.Name == guests.SeedDraw })
+// EvidenceOf says what a trace holds, for a reader that has nothing else of its run. Only guests that have booted count.
+func EvidenceOf(t *sim.Trace) traits.Evidence {
+	return guests.Kinds{Go: hasDraw(t, guests.SeedDraw), Console: HasConsoles(t)}.Traits().Evidence()
 }
 
 // HasConsoles reports whether a program that talks through its standard streams has booted in a run.
-func HasConsoles(t *sim.Trace) bool {
-	return slices.ContainsFunc(t.Names, func(n sim.Name) bool { return n.Name == guests.ConsoleSeedDraw })
+func HasConsoles(t *sim.Trace) bool { return hasDraw(t, guests.ConsoleSeedDraw) }
+
+func hasDraw(t *sim.Trace, name string) bool {
+	return slices.ContainsFunc(t.Names, func(n sim.Name) bool { return n.Name == name })
 }
 
 // Involved leaves out the clients that do nothing in a run with consoles, which always has all of its services.

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"distsim/internal/guests"
 	"distsim/internal/kernel/role"
 	"distsim/sim"
 )
@@ -25,7 +26,7 @@ type ReplicaChange struct {
 
 // ReplicaChanges lists those of the guests that show a role, a term, and a vote, commit index or log.
 func ReplicaChanges(t *sim.Trace) (all []ReplicaChange) {
-	if !HasGuests(t) {
+	if !hasDraw(t, guests.SeedDraw) {
 		return nil
 	}
 	views, latest := map[sim.NodeID]Replica{}, map[sim.NodeID]ReplicaChange{}

@@ -139,14 +139,14 @@ func (n *node) endCommand(succeeded bool, how string) {
 func (n *node) recordOfService(r *sdkRecord) {
 	a := r.Assertion
 	if n.spec.Container.NeedsAssertions && (r.Version != nil || a != nil && !a.Hit) {
-		n.reachOnce(container.UsesSDK)
+		n.reachOnce(guests.UsesSDK)
 	}
 	if a != nil && a.Hit {
-		n.reachOnce(container.Asserted)
+		n.reachOnce(guests.Asserted)
 	}
 	switch {
 	case r.Setup != nil:
-		n.reachOnce(container.SetupComplete)
+		n.reachOnce(guests.SetupComplete)
 	case r.Shell != nil && n.shell != nil:
 		n.shell.listener.Report(strings.Trim(string(r.Shell), `"`))
 	case a == nil || a.Type != "always" || !a.MustHit:

@@ -10,7 +10,6 @@ import (
 	"distsim/internal/doubt"
 	"distsim/internal/evidence"
 	"distsim/internal/guests"
-	"distsim/internal/guests/container"
 	"distsim/internal/guests/guesttrace"
 	"distsim/internal/guests/process"
 	"distsim/internal/guests/suite"
@@ -73,7 +72,7 @@ func (n *node) exited(status, signal int64, stack, failedCall string) {
 	case n.stopping() && signal == n.stopSignal:
 		n.halt(what)
 	case n.stopping():
-		n.halt(what + " after " + container.SignalName(int(n.stopSignal)))
+		n.halt(what + " after " + guests.SignalName(int(n.stopSignal)))
 	case returned && n.proc.ID().IsClient():
 		if why := n.unfinished(stack); why != "" && n.spec.Alone == nil && n.spec.Console == nil {
 			n.raise(doubt.New(doubt.EarlyExit, "have it wait for them", "returned while %s", why))

@@ -7,7 +7,6 @@ import (
 	"distsim/internal/doubt"
 	"distsim/internal/evidence"
 	"distsim/internal/guests"
-	"distsim/internal/guests/container"
 	"distsim/internal/guests/hostfile"
 	"distsim/internal/guests/mounts"
 	"distsim/internal/guests/process"
@@ -52,7 +51,7 @@ func (n *node) nativeEffect(m *wire.Message) bool {
 		if m.N == wire.Frozen {
 			n.proc.Logf("distsim: %s is in a busy loop, and does nothing more until it is killed", n.spec.Name)
 			n.raise(doubt.New(doubt.SlowShutdown, hanglimit.Remedy,
-				"computed for %v without waiting after %s, so the rest of its shutdown was not tested", n.limit, container.SignalName(int(n.stopSignal))))
+				"computed for %v without waiting after %s, so the rest of its shutdown was not tested", n.limit, guests.SignalName(int(n.stopSignal))))
 		} else {
 			n.hung(string(m.Data), m.N == wire.Spins)
 		}
@@ -115,7 +114,7 @@ func (n *node) signaled(exit evidence.Exit, stack string, first bool) {
 		n.proc.Logf("distsim: %s", what)
 		n.logStack(stack)
 		n.raise(doubt.New(doubt.ChildCrash, "replay that seed, whose log has the stack", "had a child process crash: %s", what))
-	case n.stopping() && exit.Signal == container.SignalName(int(n.stopSignal)):
+	case n.stopping() && exit.Signal == guests.SignalName(int(n.stopSignal)):
 		n.logs.flush()
 		n.halt(what)
 	case n.spec.RestartOnPanic:

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"distsim/internal/guests"
 	"distsim/internal/guests/container"
 )
 
@@ -33,7 +34,7 @@ func (i *Image) With(o Overrides) (*container.Image, error) {
 	c := i.Config
 	image := &container.Image{
 		Name: i.Name, ID: i.ID, Tree: i.tree, Init: o.Init,
-		Entrypoint: c.Entrypoint, Command: c.Cmd, StopSignal: container.ParseSignal(c.StopSignal),
+		Entrypoint: c.Entrypoint, Command: c.Cmd, StopSignal: guests.ParseSignal(c.StopSignal),
 	}
 	if o.Entrypoint != nil {
 		image.Entrypoint, image.Command = o.Entrypoint, nil

@@ -184,7 +184,7 @@ func (c *chase) try(w *sim.World, seed uint64) (outcome, *sim.World, error) {
 	}
 	took := time.Since(began)
 	o, err := h.outcomeOf(seed, ran)
-	if ran.Result.Guests.Any() {
+	if ran.Result.Cost().Costly {
 		o.took = took
 	}
 	if repeated {
@@ -192,7 +192,7 @@ func (c *chase) try(w *sim.World, seed uint64) (outcome, *sim.World, error) {
 	} else if ran.World != nil {
 		w = ran.World
 	}
-	if o.failure != nil && !ran.Result.Guests.Any() {
+	if o.failure != nil && !ran.Result.Cost().Costly {
 		o.failed, w = ran.Result, nil // its world is compared later too
 	}
 	if err == nil && o.failure != nil {

@@ -195,7 +195,7 @@ func reportOf(r *run.Result) *Report {
 	out.Properties = slices.Grow(out.Properties, len(r.Properties))
 	for i := range r.Properties {
 		out.Properties = append(out.Properties, propertyReport(&r.Properties[i]))
-		if f := r.Properties[i].Finding; f != nil && r.Guests.Any() && !ofSimulator(f.Stack) {
+		if f := r.Properties[i].Finding; f != nil && r.Evidence().Stacks && !ofSimulator(f.Stack) {
 			out.Properties[i].Stack = f.Stack
 		}
 	}

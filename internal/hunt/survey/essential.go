@@ -71,7 +71,7 @@ func successes(test run.System, hang time.Duration, omitted []string, seen *Peer
 		test.Build(&run.Setup{World: setup.World}) // without its checkers
 		seen.Watch(setup.World)
 		servers = setup.World.Servers()
-		if len(setup.World.Internals().Guests()) > 0 {
+		if !setup.World.Internals().Takes().Orders {
 			setup.Err = errors.ErrUnsupported // guests play no rounds
 		}
 	}

@@ -68,13 +68,13 @@ type Result struct {
 
 // Run analyzes a failed run. If the counterexample runs but cannot be explained, it returns that with the error.
 func Run(s reduce.Subject, failed *run.Result, o Options) (*Result, error) {
-	if failed.Guests.Any() && o.Paced != nil {
+	if failed.Cost().Costly && o.Paced != nil {
 		s = timed(s, time.Now, o.Paced)
 	}
-	if failed.Guests.Any() {
+	if failed.Cost().Costly {
 		s = remembering(s, func() bool { return !failed.WentOn || o.Stop() }) // or else every candidate is a plain run
 	}
-	if o.Cause == "" && failed.Guests.Sockets() {
+	if o.Cause == "" && failed.Evidence().Causes {
 		o.Cause = cause.First(failed, o.Property)
 	}
 	if o.Cause != "" {
@@ -178,7 +178,7 @@ func (r *Result) search(s reduce.Subject, failed *run.Result, o Options) (shrink
 		found.Stopped, found.CutShort = false, false
 	}
 	r.Unfinished.Search(found, why)
-	r.Replaced = !o.OnlyIfSmaller || found.Size() != found.Before || found.Plan.Calm != failed.Plan.Calm && !failed.Guests.Any()
+	r.Replaced = !o.OnlyIfSmaller || found.Size() != found.Before || found.Plan.Calm != failed.Plan.Calm && !failed.Cost().Costly
 	return found, nil
 }
 
@@ -206,7 +206,7 @@ func (r *Result) noteUnfinished(cutShort bool, overrun string, o Options) {
 		r.Unfinished.Overrun(overrun)
 	case cutShort || r.Why.Unusual == nil && o.Stop():
 		r.Unfinished.Stopped(reason(o.LaterStopped))
-	case o.Rank && !r.Small.Guests.Any():
+	case o.Rank && !r.Small.Cost().Costly:
 		r.Unfinished.Ranking(r.Why, o.ExplainBudget)
 	}
 }

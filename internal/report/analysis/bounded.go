@@ -33,7 +33,7 @@ type step struct {
 }
 
 func begin(failed *run.Result, grace time.Duration) step {
-	if failed.Guests.Any() {
+	if failed.Cost().Costly {
 		return step{}
 	}
 	return step{overrun.Start(grace, failed.World == nil), new(atomic.Bool)}

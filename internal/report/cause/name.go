@@ -75,7 +75,7 @@ func nameIn(r *run.Result, f *run.Finding, stories []*story.Story) string {
 // NeedsStories reports whether a released name depends on the chain of waits, which only a run with records has.
 func NeedsStories(r *run.Result) bool {
 	waits := func(f run.Finding) bool { return (f.Verdict == checker.Stalled || allBlocked(&f)) && unexpected(r, &f) }
-	return r.Guests.Any() && slices.ContainsFunc(r.Findings, waits)
+	return r.Evidence().Stacks && slices.ContainsFunc(r.Findings, waits)
 }
 
 // allBlocked reports a deadlock that is no cycle of mutexes. Its stacks include those of idle bystanders.

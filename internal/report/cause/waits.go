@@ -50,7 +50,7 @@ func StallsOtherwise(s reduce.Subject, first, second *run.Result, property strin
 	}
 	var names []Names
 	for _, r := range []*run.Result{first, second} {
-		if !r.Guests.Any() || !slices.ContainsFunc(r.Findings, stalls) {
+		if !r.Evidence().Stacks || !slices.ContainsFunc(r.Findings, stalls) {
 			return false
 		}
 		if r.Trace == nil || uint64(len(r.Trace.Records())) < r.Trace.Len {

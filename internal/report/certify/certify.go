@@ -79,7 +79,7 @@ func Measure(s reduce.Subject, p faults.Plan, property string, o Options) faults
 	x.expected, x.baseline = measured, true
 	if hasRecipe(p) { // its seeds need some of the budget
 		plans.broken, plans.patience = telling/2, 4
-	} else if x.result.Guests.Any() {
+	} else if x.result.Cost().Costly {
 		plans.broken = 2 * telling
 	} else if cost(x.result) > longRun || x.result.Verdict() == checker.Stalled { // each stall gets minutes of extra time
 		plans.broken = telling
@@ -205,7 +205,7 @@ func (s *sampler) evidence(p faults.Plan, enough int) sample {
 
 // failures is after how many a sample of Check ends. The first decides the verdict, so only cheap runs go on to show a rate.
 func (s *sampler) failures() int {
-	if s.result.Guests.Any() {
+	if s.result.Cost().Costly {
 		return 1
 	}
 	return telling

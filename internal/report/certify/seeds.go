@@ -69,9 +69,9 @@ func MeasureSeeds(s reduce.Subject, p faults.Plan, property string, o Options) *
 	}
 	first := sample{plan: func(i int) faults.Plan { return nthSeed(p, uint64(1+i)) }, runs: mostSeeds, broken: fewFailures, records: baselineRecords, failed: note}
 	switch sure := Enough(p.Expect.Near) > 0; {
-	case x.result.Guests.Any() && sure:
+	case x.result.Cost().Costly && sure:
 		first.runs = 2 * fewFailures
-	case x.result.Guests.Any():
+	case x.result.Cost().Costly:
 		first.runs = guestSeeds
 	case sure && reduce.IsPlain(p): // a fix mostly leaves a part of a longer plan without effect
 		first.records = glanceRecords
@@ -105,7 +105,7 @@ func follows(r *run.Result, recipe string) bool {
 
 // withSeeds lets Check search further seeds for a plan with guests that records none.
 func (s *sampler) withSeeds(p faults.Plan) faults.Plan {
-	if !s.result.Guests.Any() || p.Expect == nil || p.Expect.Seeds != nil || run.Promised(s.result.Declared, s.property) != run.Holds {
+	if !s.result.Cost().Costly || p.Expect == nil || p.Expect.Seeds != nil || run.Promised(s.result.Declared, s.property) != run.Holds {
 		return p
 	}
 	p = p.Clone()
@@ -140,7 +140,7 @@ func (s *sampler) otherSeeds(p faults.Plan, needed bool) sample {
 	was := p.Expect.Seeds
 	others := sample{plan: func(i int) faults.Plan { return nthSeed(p, freshSeeds+uint64(1+i)) }, runs: searchedSeeds(was), broken: 1, records: huntRecords}
 	others.enough, others.recipe = EnoughSeeds(was), was.Recipe
-	if s.result.Guests.Any() {
+	if s.result.Cost().Costly {
 		others.runs = min(others.runs, guestSeeds)
 		if others.enough > most { // they would take hours
 			others.enough = 0

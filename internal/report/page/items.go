@@ -18,7 +18,9 @@ func withDisplay(r *Run) (result *run.Result, note string) {
 	first := r.Result
 	hangs := slices.ContainsFunc(first.Findings, func(f run.Finding) bool { return f.Property == run.HangProperty })
 	storms := slices.ContainsFunc(first.Findings, func(f run.Finding) bool { return f.Property == evidence.StormProperty }) // too many steps
-	if first.Displayed != nil || r.Again == nil || hangs || storms || first.Guests.Any() || guesttrace.HasConsoles(first.Trace) {
+	// An exported run has only its trace.
+	readable := first.Evidence().Memory && !guesttrace.HasConsoles(first.Trace)
+	if first.Displayed != nil || r.Again == nil || hangs || storms || !readable {
 		return withReplicas(first), ""
 	}
 	again, err := r.Again(first.Plan.Clone(), run.Options{Records: true, Display: true})

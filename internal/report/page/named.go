@@ -15,7 +15,7 @@ var operationOrQuotation = lazyregexp.New(`"(?:[^"\\]|\\.)*"|\bc\d+#\d+\b`)
 
 // Source is the function and the line at which a handler has panicked or hangs; "" for any other finding.
 func Source(r *run.Result, f *run.Finding) string {
-	if r.Guests.Any() || f.Property != "panic" && f.Property != run.HangProperty {
+	if r.Evidence().Stacks || f.Property != "panic" && f.Property != run.HangProperty {
 		return ""
 	}
 	return cause.Source(f.Stack)

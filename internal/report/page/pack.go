@@ -209,7 +209,7 @@ func (d *document) summaries(r *Run) {
 }
 
 func (d *document) answers(t *sim.Trace, index map[sim.NodeID]int) {
-	if !guesttrace.HasGuests(t) {
+	if !guesttrace.EvidenceOf(t).Packets {
 		return
 	}
 	d.Answers = map[uint64]int{}

@@ -97,7 +97,7 @@ func Pack(r Run) ([]byte, error) {
 // guestStacks shows where guests have failed.
 func guestStacks(r *run.Result) (text string) {
 	for i := range r.Findings {
-		if f := &r.Findings[i]; r.Guests.Any() && f.Stack != "" {
+		if f := &r.Findings[i]; r.Evidence().Stacks && f.Stack != "" {
 			text += fmt.Sprintf("\n%s: %s\n\n%s\n", f.Property, f.Detail, f.Stack)
 		}
 	}

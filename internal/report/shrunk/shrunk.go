@@ -148,7 +148,7 @@ func (s *Switch) String() string {
 
 // Quotas says after how many operations the plan of a run with guests ends its clients; "" if it ends none.
 func Quotas(r *run.Result, name func(string) string) string {
-	if len(r.Plan.Quotas) == 0 || !r.Guests.Sockets() || r.History.Ops == 0 {
+	if len(r.Plan.Quotas) == 0 || r.Takes().Workloads || r.History.Ops == 0 {
 		return ""
 	}
 	var limits []string

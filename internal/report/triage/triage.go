@@ -76,7 +76,7 @@ func Run(s reduce.Subject, failed *run.Result, o Options) (*Failure, error) {
 	if err != nil {
 		return nil, err
 	}
-	if found.StepsBefore > 0 || found.Unpinned != nil || failed.Guests.Any() {
+	if found.StepsBefore > 0 || found.Unpinned != nil || failed.Cost().Costly {
 		found.Plan.Expect = &faults.Expect{Seeds: seedsOf(s, failed)}
 	}
 	if found.Unpinned != nil {
@@ -158,7 +158,7 @@ func untilViolated(s reduce.Subject, small *run.Result, property string) reduce.
 	early := func(f run.Finding) bool {
 		return f.Property == property && f.Verdict == checker.Violated && len(small.Phases) > 0 && f.At <= small.Phases[0].To
 	}
-	if !small.Guests.Sockets() || !slices.ContainsFunc(small.Findings, early) {
+	if !small.Cost().Lingers || !slices.ContainsFunc(small.Findings, early) {
 		return s
 	}
 	whole := s.Run
@@ -173,7 +173,7 @@ func untilViolated(s reduce.Subject, small *run.Result, property string) reduce.
 
 // explained is the subject for the reruns of an explanation. Only those of guests are worth a shortcut.
 func explained(s reduce.Subject, small *run.Result) reduce.Subject {
-	if small.Guests.Any() {
+	if small.Cost().Costly {
 		return s.BriefFor(small)
 	}
 	return s
@@ -190,7 +190,7 @@ func judgedAsInACheck(s reduce.Subject, small *run.Result) reduce.Subject {
 // Unusual ranks the steps of a small failing run that has its records, within Options.ExplainBudget.
 // It returns nil if it cannot, as with a Maelstrom program; see [causes.Rank].
 func Unusual(s reduce.Subject, small *run.Result, o Options) *causes.Unusual {
-	if small.Guests.Console { // its state is in other processes, and its libraries log every message
+	if e := small.Evidence(); !e.Memory && !e.Packets { // its state is in other processes, and its libraries log every message
 		return nil
 	}
 	bounds := causes.RankOptions{Budget: o.ExplainBudget, Stop: o.Search.Stop, Shown: o.Shown, Spent: o.RankSpent}
@@ -215,18 +215,18 @@ func recorded(r *run.Result, property string) faults.Plan {
 // measure fills in plan.Expect: how many perturbed plans and seeds fail and, if those are too few, how many reseeded runs.
 func measure(s reduce.Subject, f *Failure, o Options) {
 	plan, bounds := f.Plan, certify.Options{Stop: o.Search.Stop}
-	if f.Small.Guests.Any() {
+	if f.Small.Cost().Costly {
 		s, bounds.Stop = metered(s, cmp.Or(o.ExplainBudget, guestBaseline), f.Small.Work(), o.Search.Stop)
 	}
 	examined, records := certify.Examined(s)
 	plan.Expect.Near = certify.Measure(examined, plan, o.Property, bounds)
-	if seeds := plan.Expect.Seeds; f.Small.Guests.Any() && seeds != nil && seeds.Every == 0 && (certify.Enough(plan.Expect.Near) > 0 || bounds.Stop()) {
+	if seeds := plan.Expect.Seeds; f.Small.Cost().Costly && seeds != nil && seeds.Every == 0 && (certify.Enough(plan.Expect.Near) > 0 || bounds.Stop()) {
 		plan.Expect.Seeds = nil // they are costly, and a check searches some anyway
 	}
 	plan.Expect.Seeds = certify.MeasureSeeds(examined, plan, o.Property, bounds)
 	all, passing := records()
 	plan.Expect.Tested = witness.Tested(all, passing, o.Property)
-	if plan.Expect.Near.Of > 0 && !certify.Suffices(plan.Expect) && !f.Small.Guests.Any() {
+	if plan.Expect.Near.Of > 0 && !certify.Suffices(plan.Expect) && !f.Small.Cost().Costly {
 		plan.Expect.Futures = certify.MeasureFutures(s, plan, o.Property, bounds)
 	}
 }

@@ -27,7 +27,7 @@ func (j *judge) occasions(plan faults.Plan, records uint64) (all []shrink.Occasi
 			if record.Kind == sim.KindCrash {
 				markLost(all, r.Trace, &record)
 			}
-			if what := occasionOf(r.Trace, &record, r.Guests.Any()); what != "" {
+			if what := occasionOf(r.Trace, &record, !r.Evidence().Messages); what != "" {
 				all = append(all, shrink.Occasion{At: record.At, Node: record.Node, Peer: record.Peer, What: what})
 			}
 		}
@@ -54,16 +54,17 @@ func markLost(all []shrink.Occasion, t *sim.Trace, crash *sim.Record) {
 
 func writeTo(file string) string { return "write " + firstWords(file) }
 
-// occasionOf says what a record has in common with those like it; "" if it is no occasion.
-func occasionOf(t *sim.Trace, r *sim.Record, guests bool) string {
+// occasionOf says what a record has in common with those like it; "" if it is no occasion. transport says that
+// the names of messages are not the protocol's own.
+func occasionOf(t *sim.Trace, r *sim.Record, transport bool) string {
 	switch {
 	case r.Kind == sim.KindWrite:
 		return writeTo(t.NameOf(&r.Core))
 	case r.Kind == sim.KindSync:
 		return "sync " + firstWords(t.NameOf(&r.Core))
-	case r.Kind != sim.KindSend || r.Node == r.Peer || r.Fate.Gone() || guests && guesttrace.Noise(t, r):
+	case r.Kind != sim.KindSend || r.Node == r.Peer || r.Fate.Gone() || transport && guesttrace.Noise(t, r):
 		return ""
-	case guests:
+	case transport:
 		return t.NameOf(&r.Core) + " " + firstWords(r.Text)
 	}
 	return t.NameOf(&r.Core)

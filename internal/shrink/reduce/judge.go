@@ -28,7 +28,7 @@ type judge struct {
 	any       bool      // failure of the property will do
 	inside    bool      // the fault model
 	promised  bool      // the property must hold, so it must in a candidate too
-	handlers  bool      // the system has no guests
+	noNotes   bool      // see run.Shortcuts.NoNote
 	hasCore   bool      // runs have a liveness phase, which a quick one leaves out
 	sizes     map[string][2]int
 	bareRuns  sync.Map // see failsWithoutFaults
@@ -45,7 +45,7 @@ type judge struct {
 func newJudge(s Subject, failing *run.Result, property string) *judge {
 	j := &judge{Subject: s, property: property, inside: failing.OutsideModel == nil, sizes: map[string][2]int{}}
 	j.here, j.promised = failing.World != nil, run.Promised(failing.Declared, property) == run.Holds
-	j.bounds, j.original, j.handlers = failing.Bounds, failing.Plan.Faults, !failing.Guests.Any()
+	j.bounds, j.original, j.noNotes = failing.Bounds, failing.Plan.Faults, failing.Evidence().Memory
 	j.hasCore = slices.ContainsFunc(failing.Properties, func(p run.Property) bool { return p.Name == faults.ProgressProperty })
 	if f := found(failing, property); f != nil {
 		j.alike = signature(f)
@@ -97,13 +97,13 @@ func (j *judge) run(plan faults.Plan, ask shrink.Ask) (seen shrink.Seen, fails b
 		return seen, false
 	}
 	j.result(plan, o, func(r *run.Result) {
-		seen.Took, seen.Costly, seen.Open = r.Work(), r.Guests.Any(), open(r, j.property)
+		seen.Took, seen.Costly, seen.Open = r.Work(), r.Cost().Costly, open(r, j.property)
 		f := found(r, j.property)
 		fails = f != nil && j.same(r, f)
 		if fails {
 			j.before(r, f, &seen)
 			stalled, fakable = f.Verdict == checker.Stalled, len(plan.Quotas) > 0 && expectsAllWork(r, f)
-			if r.Guests.Sockets() {
+			if r.Cost().Lingers {
 				j.hints(r, f, &seen)
 			}
 			if plan.Faults == nil {
@@ -181,7 +181,7 @@ func (j *judge) bound() time.Duration {
 
 // result runs a plan and has somebody look at the run, unless the plan does not fit.
 func (j *judge) result(plan faults.Plan, o run.Options, look func(r *run.Result)) {
-	o.Shortcuts.NoNote = j.handlers
+	o.Shortcuts.NoNote = j.noNotes
 	if j.here {
 		o.World = j.take()
 	}

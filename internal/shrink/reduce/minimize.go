@@ -23,10 +23,10 @@ import (
 //
 // For a run with guests it is [Reduce].
 func Minimize(s Subject, failing *run.Result, property string, count FaultCount, o Options) (shrink.Found, error) {
-	if e := failing.Plan.Expect; o.KeepShrunk && failing.Guests.Sockets() && e != nil && !e.Edited && e.Original != "" {
+	if e := failing.Plan.Expect; o.KeepShrunk && failing.Cost().Lingers && e != nil && !e.Edited && e.Original != "" {
 		return asSaved(s, failing, property)
 	}
-	if failing.Guests.Any() || property == run.HangProperty || failing.Plan.Faults == nil {
+	if !failing.Takes().Orders || property == run.HangProperty || failing.Plan.Faults == nil {
 		return Reduce(s, failing, property, o)
 	}
 	o.Budget = cmp.Or(o.Budget, shrink.DefaultBudget(false))

@@ -21,16 +21,16 @@ import (
 
 // expectsAllWork reports whether a finding is about what is left at the end of a run.
 func expectsAllWork(r *run.Result, f *run.Finding) bool {
-	return f.Property == "check" || f.Property == run.RestProperty || f.Verdict == checker.Stalled && r.Guests.Sockets()
+	return f.Property == "check" || f.Property == run.RestProperty || f.Verdict == checker.Stalled && !r.Takes().Workloads
 }
 
 // mustFinish reports whether a client may have no quota. One would end a test command in the middle. And an audit, a check
 // of guests, or any program beside a native client may expect all that the client is written to do, such as a release.
 func mustFinish(r *run.Result, f *run.Finding, id sim.NodeID) bool {
-	if r.Guests.Sockets() && expectsAllWork(r, f) && (len(f.Ops) == 0 && len(f.Nodes) == 0 || f.Property == run.RestProperty || isOfLocks(f)) {
+	if !r.Takes().Workloads && expectsAllWork(r, f) && (len(f.Ops) == 0 && len(f.Nodes) == 0 || f.Property == run.RestProperty || isOfLocks(f)) {
 		return true
 	}
-	if r.Guests.Locking && f.Verdict == checker.Stalled { // a holder that is ended keeps its lock, which may stall correct code too
+	if r.Takes().StrandsLocks && f.Verdict == checker.Stalled { // a holder that is ended keeps its lock, which may stall correct code too
 		return true
 	}
 	if _, reruns := r.Plan.Param(settings.LeadParam); reruns || slices.Contains(recovery.Properties, f.Property) {

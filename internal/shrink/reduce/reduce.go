@@ -34,7 +34,7 @@ var ErrHangs = errors.New("a run that hangs cannot be shrunk: each attempt would
 // Unlike [Minimize], it pins no schedule.
 func Reduce(s Subject, failing *run.Result, property string, o Options) (shrink.Found, error) {
 	left, err := removeOnly(s, failing, property, o)
-	if err != nil || failing.Guests.Any() || left.Small() || left.CutShort || o.KeepClients {
+	if err != nil || failing.Cost().Costly || left.Small() || left.CutShort || o.KeepClients {
 		return left, err
 	}
 	r, err := s.Run(failing.Plan, run.Options{Records: true})
@@ -57,7 +57,7 @@ func Reduce(s Subject, failing *run.Result, property string, o Options) (shrink.
 // removeOnly takes faults, operations and time out of a plan.
 func removeOnly(s Subject, failing *run.Result, property string, o Options) (shrink.Found, error) {
 	f := found(failing, property)
-	killed := f != nil && f.Evidence.Limit > 0 && failing.Guests.Sockets()
+	killed := f != nil && f.Evidence.Limit > 0 && failing.Cost().Lingers
 	if property == run.HangProperty && !killed {
 		return shrink.Found{Plan: failing.Plan}, ErrHangs
 	}
@@ -99,7 +99,7 @@ func search(s Subject, whole *judge, failing *run.Result, o Options) (shrink.Fou
 	j := newJudge(s, failing, whole.property)
 	j.shrinks = len(failing.Plan.Quotas) == 0
 	system := j.system()
-	if failing.Guests.Sockets() {
+	if !failing.Takes().Workloads {
 		system.Listed = nil // guests generate their own operations
 		system.Blamed = func(p faults.Plan) ([]faults.Entry, uint64) { return whole.blamed(p, failing.WentOn) }
 	}

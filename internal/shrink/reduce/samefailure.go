@@ -17,7 +17,7 @@ type Judge struct {
 func NewJudge(s Subject, failing *run.Result, property string) *Judge {
 	j := newJudge(s, failing, property)
 	j.inside, j.bounds = false, faults.Bounds{}
-	return &Judge{judge: j, ask: shrink.Ask{Quick: failing.Guests.Sockets() && !j.hasCore}}
+	return &Judge{judge: j, ask: shrink.Ask{Quick: failing.Cost().Lingers && !j.hasCore}}
 }
 
 // NewJudgeOf takes any violation of a property for the failure, inside the fault model or not.

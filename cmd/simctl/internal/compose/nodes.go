@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"distsim/cmd/simctl/internal/compose/project"
+	"distsim/internal/guests"
 	"distsim/internal/guests/container"
 	"distsim/internal/plan/settings"
 	"distsim/sim"
@@ -154,13 +155,13 @@ func stopsOf(nodes []node) map[uint32]settings.Stop {
 	const defaultGrace = 10 * time.Second
 	stops := map[uint32]settings.Stop{}
 	for _, n := range nodes {
-		signal := container.SIGTERM
+		signal := guests.SIGTERM
 		if n.service.Image == project.Postgres {
-			signal = container.SIGINT // the STOPSIGNAL of its image
+			signal = guests.SIGINT // the STOPSIGNAL of its image
 		}
 		own := n.service.Since3
 		signal = cmp.Or(own.StopSignal, signal)
-		stops[uint32(n.id)] = settings.Stop{Signal: signal, Name: container.SignalName(signal), Grace: cmp.Or(own.StopGrace, defaultGrace)}
+		stops[uint32(n.id)] = settings.Stop{Signal: signal, Name: guests.SignalName(signal), Grace: cmp.Or(own.StopGrace, defaultGrace)}
 	}
 	return stops
 }

@@ -83,7 +83,7 @@ func (s *scheduler) add(n *node) func() sim.Node {
 }
 
 func (s *scheduler) AwaitsSetup() bool {
-	return s.w.Reached()[container.SetupComplete] == 0 && slices.ContainsFunc(s.runners, (*runner).setsUp)
+	return s.w.Reached()[guests.SetupComplete] == 0 && slices.ContainsFunc(s.runners, (*runner).setsUp)
 }
 
 // setsUp reports whether the workload has a command of its own that has not exited.
@@ -179,7 +179,7 @@ func (r *runner) Booted(shell container.Shell) {
 		r.dropKilled()
 	} else {
 		for _, c := range r.node.workload.commands {
-			shell.Reached(guests.NotYet + container.CommandProbe + c.name)
+			shell.Reached(guests.NotYet + guests.CommandProbe + c.name)
 		}
 	}
 	if hasOwn {
@@ -274,7 +274,7 @@ func (r *runner) suspendAfterStops(d time.Duration) {
 
 func (r *runner) began(j *job) {
 	j.begun = true
-	r.shell.Reached(container.CommandProbe + j.name)
+	r.shell.Reached(guests.CommandProbe + j.name)
 	r.note(j, guesttrace.CommandBegins)
 	if r.recorded {
 		j.end = r.shell.Invoke(commandOperation(j.name))
@@ -290,7 +290,7 @@ func (r *runner) ended(j *job, status int, how string, output []byte) {
 	if succeeded {
 		r.remove(j)
 	} else {
-		r.fail(container.CommandProbe+j.name, "the command "+j.name, status, how, output)
+		r.fail(guests.CommandProbe+j.name, "the command "+j.name, status, how, output)
 	}
 }
 

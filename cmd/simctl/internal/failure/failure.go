@@ -120,7 +120,7 @@ func (r *Report) checkGuests() error {
 
 // announce notes a step that takes long because the run has guests.
 func (r *Report) announce(step string) {
-	if r.Asked.Progress != nil && r.Failed.Result.Guests.Any() && !r.Asked.Search.Stop() {
+	if r.Asked.Progress != nil && r.Failed.Result.Cost().Costly && !r.Asked.Search.Stop() {
 		r.From.Env.Notef("%s; with real programs that can take a few minutes, and Ctrl-C ends it early", step)
 	}
 }
@@ -265,7 +265,7 @@ func (r *Report) keep() (string, error) {
 // GuestStack is where a guest has violated a property, or "".
 func GuestStack(r *run.Result, property string) string {
 	for i := range r.Findings {
-		if f := &r.Findings[i]; f.Property == property && f.Stack != "" && r.Guests.Any() {
+		if f := &r.Findings[i]; f.Property == property && f.Stack != "" && r.Evidence().Stacks {
 			return f.Stack
 		}
 	}

@@ -74,7 +74,7 @@ func enterPlan(session *hunt.Session, job hunt.Job, p *subject.Plan) (*scenarios
 // failingNearby returns a variant of a saved plan that fails, with its file; nil if there is none.
 func (f *Finds) failingNearby(p *subject.Plan, passed *run.Result) (*subject.Plan, error) {
 	near := hunt.Nearby{Saved: p.Plan, Passed: passed, Work: nearbyWork}
-	if passed.Guests.Any() {
+	if !passed.Takes().Orders {
 		if original := p.Original(); original != nil {
 			near.Original = original.Plan
 		}

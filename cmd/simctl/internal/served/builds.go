@@ -140,7 +140,7 @@ func (b *builds) closeHung() {
 
 // handlerHang is the finding of a run without guests that hangs, or nil.
 func handlerHang(r *run.Result) *run.Finding {
-	if r == nil || r.Guests.Any() {
+	if r == nil || !r.Evidence().Memory {
 		return nil
 	}
 	for _, f := range r.Findings {

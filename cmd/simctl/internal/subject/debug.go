@@ -28,7 +28,7 @@ func (p *Plan) DebugGuest(ctx context.Context, record uint64) (*scenarios.Run, e
 		return nil, err
 	}
 	r := usual.Result
-	if err := p.Lacks(Breakpoints.If(!r.Guests.Any())); err != nil {
+	if err := p.Lacks(Breakpoints.If(r.Evidence().Memory)); err != nil {
 		return nil, err
 	}
 	if test, ok := p.kind.(*goTest); ok {

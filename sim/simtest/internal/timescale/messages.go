@@ -16,7 +16,7 @@ func (n *messageCount) watch(w *sim.World) {
 	*n = 0
 	w.AddInvariant(sim.ObserveSends(func(w *sim.World, _, _ sim.NodeID, m sim.Message) {
 		segment, isSegment := m.(guests.Segment)
-		idle := len(w.Internals().Guests()) > 0 && w.Invoked() > 0 && w.ClientsDone()
+		idle := !w.Internals().Evidence().Messages && w.Invoked() > 0 && w.ClientsDone()
 		if (!isSegment || len(segment.NewData()) > 0) && !w.Internals().State().Holding && !idle {
 			*n++
 		}

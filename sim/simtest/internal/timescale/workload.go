@@ -26,17 +26,17 @@ func (s Scale) withWorkload(test Test, r *run.Result) Scale {
 	if r == nil || len(r.Phases) == 0 || r.Verdict().Broken() {
 		return s
 	}
-	switch hasGuests := r.Guests.Any(); {
+	switch costly := r.Cost().Costly; {
 	case !r.Unfinished:
-		if !hasGuests && len(r.Operations) >= manyOperations {
+		if !costly && len(r.Operations) >= manyOperations {
 			s.ClientWork = roundedUp(time.Duration(r.Phases[0].To - r.Phases[0].From))
 		}
-	case hasGuests && (r.Limited || settings.Of(r.World).Scheduler != nil): // test commands end with the faults
+	case costly && (r.Limited || settings.Of(r.World).Scheduler != nil): // test commands end with the faults
 	case r.Limited:
 		s.Unfinished = true
 	default:
 		length, ends := s.workloadLength(test, r)
-		if s.Unfinished = !ends; ends && (!hasGuests || length > s.Chaos-s.LateWork) {
+		if s.Unfinished = !ends; ends && (!costly || length > s.Chaos-s.LateWork) {
 			s.ClientWork = roundedUp(length)
 		}
 	}
@@ -52,7 +52,7 @@ func (s Scale) workloadLength(test Test, cut *run.Result) (length time.Duration,
 		opt.MaxRecords = inputRecords
 	}
 	opt.MaxRecords = min(max(opt.MaxRecords, 4*cut.Trace.Len), handlerRecords)
-	if cut.Guests.Any() {
+	if cut.Cost().Costly {
 		system.Chaos, system.Settings.Cached, opt.MaxRecords = longestGuestWorkload, true, controlRecords
 	}
 	plan := noFaults()

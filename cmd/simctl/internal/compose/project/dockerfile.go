@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"distsim/internal/guests/container"
+	"distsim/internal/guests"
 	"distsim/internal/lazyregexp"
 )
 
@@ -217,8 +217,8 @@ var forTools = lazyregexp.New(`^(PATH|HOME|VIRTUAL_ENV|JAVA_HOME|USER|GOPATH|GOC
 
 // lostSignal reports whether only the Dockerfile names another signal than the default.
 func (s *service) lostSignal(image stage) bool {
-	signal := container.ParseSignal(image.stopSignal)
-	return s.config.StopSignal == "" && signal != 0 && signal != container.SIGTERM
+	signal := guests.ParseSignal(image.stopSignal)
+	return s.config.StopSignal == "" && signal != 0 && signal != guests.SIGTERM
 }
 
 // noteDockerfile says what the image would add to the service's command.

@@ -11,6 +11,7 @@ import (
 
 	"github.com/compose-spec/compose-go/v2/types"
 
+	"distsim/internal/guests"
 	"distsim/internal/guests/container"
 )
 
@@ -69,7 +70,7 @@ func (s *service) readStop() {
 	if grace := s.config.StopGracePeriod; grace != nil {
 		s.Since3.StopGrace = max(s.duration("stop_grace_period", grace), time.Nanosecond)
 	}
-	s.Since3.StopSignal = container.ParseSignal(s.config.StopSignal)
+	s.Since3.StopSignal = guests.ParseSignal(s.config.StopSignal)
 	if s.config.StopSignal != "" && s.Since3.StopSignal == 0 {
 		s.refuse("stop_signal", fmt.Sprintf("%q is no signal; want a name such as SIGINT, or a number", s.config.StopSignal), "")
 	}
