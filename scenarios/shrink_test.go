@@ -9,7 +9,7 @@ import (
 	"distsim/faults"
 	"distsim/internal/dev/sweep"
 	"distsim/internal/dev/testlevel"
-	"distsim/internal/report/triage"
+	"distsim/internal/report/analysis"
 	"distsim/internal/run"
 	"distsim/internal/shrink"
 	"distsim/internal/shrink/reduce"
@@ -63,7 +63,7 @@ type shrunkRun struct {
 func shrinkOnce(s *Scenario, failing *Run, property string, keepClients bool) (*shrunkRun, error) {
 	key := [...]any{s.Name, failing.Plan.Seed, property, keepClients}
 	once, _ := shrinkings.LoadOrStore(key, sync.OnceValues(func() (*shrunkRun, error) {
-		f, err := triage.Run(s.Subject(), failing.Result, triage.Options{Property: property, Search: reduce.Options{KeepClients: keepClients}})
+		f, err := analysis.Run(s.Subject(), failing.Result, analysis.Options{Property: property, Search: reduce.Options{KeepClients: keepClients}, Shrink: analysis.FewFaults})
 		if err != nil {
 			return nil, err
 		}

@@ -13,7 +13,6 @@ import (
 	"distsim/internal/dev/testlevel"
 	"distsim/internal/plan/planfile"
 	"distsim/internal/report/certify"
-	"distsim/internal/report/triage"
 	"distsim/sim"
 )
 
@@ -95,7 +94,7 @@ func TestShrunkPlanPassesAfterTheFix(t *testing.T) {
 			t.Fatalf("%s: %v; the shrunk plan of %v names %q", name, err, plans, small.Expect.Original)
 		}
 		fixed := newRunner(t, cfg, func(_ testing.TB, w *sim.World) { expecting(290*time.Millisecond)(t, w) })
-		if c, err := triage.CheckFix(fixed.subject(t), small, "patient", certify.Options{}); err != nil || c.Verdict != certify.Fixed {
+		if c, err := certify.Check(fixed.subject(t), small, "patient", certify.Options{}); err != nil || c.Verdict != certify.Fixed {
 			t.Errorf("%s: %v, %+v", name, err, c)
 		}
 	}

@@ -16,8 +16,8 @@ import (
 	"distsim/faults"
 	"distsim/internal/explain/outline"
 	"distsim/internal/plan/planfile"
+	"distsim/internal/report/analysis"
 	"distsim/internal/report/page"
-	"distsim/internal/report/triage"
 	"distsim/internal/run"
 	"distsim/internal/text/escape"
 )
@@ -52,7 +52,7 @@ func (r *runner) filesOf(o *Outcome, plan string) files {
 		report.Stories = outline.First(told, o.stories)
 	}
 	if s := o.small; s != nil && !s.shrunk { // the run itself is explained
-		explained := (&triage.Failure{Small: s.run, Why: s.why}).Page("")
+		explained := (&analysis.Failure{Small: s.run, Why: s.why}).Page("")
 		report.Why, report.Stories, report.Account = explained.Why, explained.Stories, explained.Account
 	}
 	return r.withReport(plan, report)

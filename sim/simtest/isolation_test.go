@@ -10,7 +10,7 @@ import (
 	"distsim/checker"
 	"distsim/checker/txn"
 	"distsim/faults"
-	"distsim/internal/report/triage"
+	"distsim/internal/report/analysis"
 	"distsim/internal/run"
 	"distsim/internal/shrink/reduce"
 	"distsim/sim"
@@ -132,7 +132,7 @@ func TestShrunkCycleIsExplained(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	f, err := triage.Run(subject, failed, triage.Options{Property: "serializable", Explain: true})
+	f, err := analysis.Run(subject, failed, analysis.Options{Property: "serializable", Explain: true, Shrink: analysis.FewFaults})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -12,8 +12,6 @@ import (
 	"distsim/faults"
 	"distsim/internal/hunt"
 	"distsim/internal/report/analysis"
-	"distsim/internal/report/cause"
-	"distsim/internal/report/triage"
 	"distsim/internal/run"
 	"distsim/internal/shrink/reduce"
 	"distsim/sim"
@@ -217,16 +215,21 @@ func (h *search) reduced(t testing.TB, f *failure, budget, limit time.Duration) 
 			return
 		}
 		end := time.Now().Add(limit)
-		subject, stop, overrun := analysis.Bounded(h.subject(t), failed, func() bool { return interrupts.came() || time.Now().After(end) })
-		search := reduce.Options{Budget: work(budget), Stop: stop}
+		stop := func() bool { return interrupts.came() || time.Now().After(end) }
+		o := analysis.Options{
+			Property: s.Property, Shrink: analysis.FewFaults, Search: reduce.Options{Stop: stop},
+			Budget: analysis.Budget{Search: work(budget), Guarded: true},
+		}
 		if h.hunt.MustKeep() {
-			subject, failed = cause.Only(subject, failed, s.Property, s.Narrow)
+			o.Cause = s.Narrow
 		}
-		if small, err := triage.Run(subject, failed, triage.Options{Property: s.Property, Search: search}); err == nil {
-			f = &failure{plan: small.Search.Plan, text: f.text}
+		small, err := analysis.Run(h.subject(t), failed, o)
+		if err != nil {
+			return
 		}
-		if overrun() != "" {
-			logf(t, "simtest: the removal of faults was cut short: %s", overrun())
+		f = &failure{plan: small.Search.Plan, text: f.text}
+		if small.Overrun != "" {
+			logf(t, "simtest: the removal of faults was cut short: %s", small.Overrun)
 		}
 	})
 	return f

@@ -22,8 +22,8 @@ import (
 	"distsim/internal/plan/planfile"
 	"distsim/internal/report/analysis"
 	"distsim/internal/report/shrunk"
-	"distsim/internal/report/triage"
 	"distsim/internal/run"
+	"distsim/internal/shrink"
 	"distsim/internal/shrink/reduce"
 	"distsim/sim"
 )
@@ -131,7 +131,7 @@ func (r *runner) small(t testing.TB, o *Outcome, file string, budget time.Durati
 	out := &small{why: f.Why, run: f.Small, shrunk: f.Replaced}
 	if out.shrunk {
 		out.params = shrunk.Changed(o.Plan, f.Search.Plan).String()
-		out.files = r.keepShrunk(t, f.Failure, file)
+		out.files = r.keepShrunk(t, f, file)
 	}
 	original := file
 	file = cmp.Or(out.files.plan, file)
@@ -149,47 +149,53 @@ var seedSubtest = lazyregexp.New(`/\^?seed-\d`)
 
 // steps are the budgets and deadlines for the analysis of a failed run.
 func (r *runner) steps(t testing.TB, o *Outcome, budget time.Duration, isShrunk bool) analysis.Options {
-	shrink, later := r.budgets(o.Result, budget)
-	late := deadline(t)
-	failedBefore := t.Failed()
+	forSearch, later := r.budgets(o.Result, budget)
+	late, failedBefore := deadline(t), t.Failed()
 	progress := newShrinkProgress(t.Name(), len(o.Plan.Faults), time.Now)
-	search := reduce.Options{Budget: shrink, Width: 1, Better: progress.better, Stop: func() bool {
+	search := reduce.Options{Width: 1, Better: progress.better, AnyAnomaly: r.acceptsAnyAnomaly(o), Stop: func() bool {
 		if line := progress.line(); line != "" {
 			fmt.Print(printable("%s", line))
 		}
-		return t.Failed() && !failedBefore || late()
+		return false
 	}}
-	search.AnyAnomaly = !r.began.IsZero() && (r.hunt.Drawn || r.order.from != r.order.to) && r.mustKeep(o) == "" && !selects(seedSubtest)
 	if r.cfg.Parallel {
 		search.Width = runtime.GOMAXPROCS(0)
 	}
-	return analysis.Options{
-		Options: triage.Options{
-			Property: o.Findings[0].Property, Search: search, ExplainBudget: later,
-			Explain: true, TextOnly: true, NoRates: true, Rank: true, Certify: true,
-		},
-		Time:          o.timeLimit(budget),
-		RankFirst:     !o.Result.Cost().Costly,
-		Stop:          func() bool { return late() },
-		SearchStopped: whyStopped,
-		LaterStopped:  whyStopped,
-		Shrunk:        isShrunk,
-		OnlyIfSmaller: true,
-		Cause:         r.mustKeep(o),
-		Paced:         func(p analysis.Pace) { announce(t, p, shrink, later, len(o.Plan.Faults), !isShrunk) },
-		AroundSearch: func(shrink analysis.Search) (*triage.Failure, error) {
-			small, err := shrink(search)
+	stop := func() string {
+		switch {
+		case t.Failed() != failedBefore:
+			return "the test has failed in a rerun"
+		case late():
+			return whyStopped()
+		}
+		return ""
+	}
+	steps := analysis.Options{
+		Property: o.Findings[0].Property, Cause: r.mustKeep(o), OnlyIfSmaller: true,
+		Budget:  analysis.Budget{Search: forSearch, Later: later, Time: o.timeLimit(budget), Guarded: true, Stop: stop},
+		Explain: true, TextOnly: true, NoRates: true, Rank: true, Certify: !isShrunk,
+		Paced: func(p analysis.Pace) { announce(t, p, forSearch, later, len(o.Plan.Faults), !isShrunk) },
+		AroundSearch: func(run analysis.Search) (shrink.Found, error) {
+			found, err := run(search)
 			if t.Failed() != failedBefore {
-				return nil, errTestFailed
+				return found, errTestFailed
 			}
 			late = deadline(t) // a slow search must not cost the explanation too
-			return small, err
+			return found, err
 		},
-		AroundRanking: func(rank analysis.Rank) (unusual *causes.Unusual) {
-			apart(func() { unusual = rank() }) // ranking skips steps, which an assertion of the test may not survive
-			return unusual
-		},
+		AroundRanking: func(rank func()) { apart(rank) }, // ranking skips steps, which an assertion of the test may not survive
 	}
+	if isShrunk {
+		steps.Shrink = analysis.AsItIs
+	}
+	return steps
+}
+
+// acceptsAnyAnomaly reports whether shrinking may end at another anomaly of the failed property. It may not if the user
+// has asked for this very failure, by its plan or its seed, or if the test tells causes apart.
+func (r *runner) acceptsAnyAnomaly(o *Outcome) bool {
+	searchesSeeds := !r.began.IsZero() && (r.hunt.Drawn || r.order.from != r.order.to)
+	return searchesSeeds && !selects(seedSubtest) && r.mustKeep(o) == ""
 }
 
 // timeLimit is that from a failed run to its report. One run of guests may take longer than a default, so they have none.
@@ -225,7 +231,7 @@ func (s site) unfinished(left *shrunk.Unfinished, file string) (lines, command s
 	return "\n" + strings.Join(left.Notes, "\n") + "\n", strings.Join(words, " ")
 }
 
-// subject is the test as triage runs it. A Config.System with sizes, such as a scenario, is tried in smaller worlds too.
+// subject is the test as an analysis runs it. A Config.System with sizes, such as a scenario, is tried in smaller worlds too.
 func (r *runner) subject(t testing.TB) reduce.Subject {
 	asserts := false // the test has failed itself in a search of schedules
 	return reduce.Subject{Sizes: r.cfg.sizes(), Run: func(plan faults.Plan, opt run.Options) (result *run.Result, err error) {
@@ -245,7 +251,7 @@ func (c resolved) sizes() reduce.Sizes {
 }
 
 // keepShrunk writes the plan and the HTML report of a shrunk run beside the original's file.
-func (r *runner) keepShrunk(t testing.TB, f *triage.Failure, original string) files {
+func (r *runner) keepShrunk(t testing.TB, f *analysis.Failure, original string) files {
 	plan := f.Plan.Clone()
 	plan.Scenario, plan.Expect.Original = r.site.scenario(), filepath.Base(original)
 	if a := f.Why.Account; a != nil {

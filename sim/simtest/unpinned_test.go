@@ -8,8 +8,8 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/plan/planfile"
+	"distsim/internal/report/analysis"
 	"distsim/internal/report/certify"
-	"distsim/internal/report/triage"
 	"distsim/internal/run"
 	"distsim/internal/shrink/reduce"
 	"distsim/sim"
@@ -85,7 +85,7 @@ func TestSavedPlanOutlivesAnotherTimeout(t *testing.T) {
 		m.passes(t, "counter, fixed", "SIM_SHRINK=0", "-small.yaml passes now")
 
 		for name, fixed := range map[string]bool{"counter, slower": false, "counter, fixed": true} {
-			c, err := triage.CheckFix(subjectNamed(t, name), small, "panic", certify.Options{})
+			c, err := certify.Check(subjectNamed(t, name), small, "panic", certify.Options{})
 			if err != nil || c.Unpinned != pinned || (c.Verdict == certify.Fixed) != fixed || (c.Example == nil) != fixed {
 				t.Errorf("%s, pinned: %t: got %+v and error %v, want fixed: %t", name, pinned, c, err, fixed)
 			}
@@ -106,7 +106,7 @@ func fewestSteps(t *testing.T, plan faults.Plan) faults.Plan {
 	if err != nil {
 		t.Fatal(err)
 	}
-	f, err := triage.Run(s, failed, triage.Options{Property: "panic", Minimize: true, Certify: true, Search: reduce.Options{Budget: 200_000, FewestSteps: true}})
+	f, err := analysis.Run(s, failed, analysis.Options{Property: "panic", Certify: true, Search: reduce.Options{FewestSteps: true}, Budget: analysis.Budget{Search: 200_000}})
 	if err != nil {
 		t.Fatal(err)
 	}

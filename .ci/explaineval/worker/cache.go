@@ -14,7 +14,7 @@ import (
 	"distsim/internal/atomicfile"
 	"distsim/internal/hunt/engine"
 	"distsim/internal/plan/planfile"
-	"distsim/internal/report/triage"
+	"distsim/internal/report/analysis"
 	"distsim/internal/run"
 	"distsim/internal/shrink/reduce"
 	"distsim/scenarios"
@@ -120,7 +120,7 @@ func (w *worker) huntAndShrink() (problem string, err error) {
 	case failed == nil:
 		return fmt.Sprintf("not found in %d seeds", maxSeeds), nil
 	}
-	f, err := triage.Run(w.subject, failed, o)
+	f, err := analysis.Run(w.subject, failed, o)
 	if err != nil {
 		return "not shrunk: " + err.Error(), nil
 	}

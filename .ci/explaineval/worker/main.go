@@ -14,9 +14,10 @@ import (
 	"time"
 
 	"distsim/.ci/explaineval/score"
+	"distsim/faults"
 	"distsim/internal/atomicfile"
 	"distsim/internal/explain/causes"
-	"distsim/internal/report/triage"
+	"distsim/internal/report/analysis"
 	"distsim/internal/run"
 	"distsim/internal/shrink/reduce"
 	"distsim/scenarios"
@@ -35,7 +36,7 @@ type worker struct {
 	score.Job
 	scenario *scenarios.Scenario // nil for a fixture
 	subject  reduce.Subject
-	options  triage.Options
+	options  analysis.Options
 	log      bytes.Buffer
 }
 
@@ -50,7 +51,7 @@ func serve() error {
 		if w.scenario, ok = scenarios.Find(scenarios.All(), w.Scenario); !ok {
 			return fmt.Errorf("there is no scenario or fixture %s", w.Scenario)
 		}
-		w.subject, w.options = w.scenario.Subject(), triage.Options{Search: reduce.Options{Width: 1}}
+		w.subject, w.options = w.scenario.Subject(), analysis.Options{Shrink: analysis.FewFaults}
 	}
 	usual := debug.SetGCPercent(400) // as simctl does while it shrinks
 	c, err := w.counterexample()
@@ -90,24 +91,24 @@ func (w *worker) score(c *counterexample) (r score.Result, err error) {
 
 // explain returns the run with its records, and an explanation without a ranking. That is empty unless
 // the job asks for it.
-func (w *worker) explain(c *counterexample) (*triage.Failure, error) {
-	if !w.Explain {
-		small, err := w.subject.Run(c.plan, run.Options{Records: true})
-		return &triage.Failure{Small: small, Why: &causes.Explanation{}}, err
+func (w *worker) explain(c *counterexample) (*analysis.Failure, error) {
+	small, err := w.subject.Run(c.plan, run.Options{Records: true})
+	if err != nil || !w.Explain {
+		return &analysis.Failure{Small: small, Why: &causes.Explanation{}}, err
 	}
 	o := w.options
-	o.Explain = true
-	f, err := triage.Analyze(w.subject, c.plan, o)
+	o.Shrink, o.Explain = analysis.AsItIs, true
+	f, err := analysis.Run(w.subject, small, o)
 	if err != nil {
 		return nil, err
 	}
 	return f, f.Why.WriteText(&w.log, 0)
 }
 
-// rank adds a ranking to the explanation, as triage.Options.Rank does, and scores the result.
-func (w *worker) rank(c *counterexample, f *triage.Failure) score.Ranking {
+// rank adds a ranking to the explanation, as analysis.Options.Rank does, and scores the result.
+func (w *worker) rank(c *counterexample, f *analysis.Failure) score.Ranking {
 	start := cpuTime()
-	f.Why.Unusual = triage.Unusual(w.subject, f.Small, w.options)
+	f.Why.Unusual = causes.Rank(w.asInAHunt(), f.Small, w.options.Property, causes.RankOptions{Budget: w.options.Budget.Later})
 	spent := cpuTime() - start
 	r := score.Of(f.Why, f.Small.Trace, c.Steps)
 	r.CPU = spent
@@ -120,6 +121,16 @@ func (w *worker) rank(c *counterexample, f *triage.Failure) score.Ranking {
 		fmt.Fprintln(&w.log)
 	}
 	return r
+}
+
+// asInAHunt is the subject whose other seeds, if it is a scenario, have the faults of a hunt.
+func (w *worker) asInAHunt() reduce.Subject {
+	s := w.subject
+	s.Run = func(plan faults.Plan, o run.Options) (*run.Result, error) {
+		o.Thorough = w.scenario != nil
+		return w.subject.Run(plan, o)
+	}
+	return s
 }
 
 func cpuTime() time.Duration {

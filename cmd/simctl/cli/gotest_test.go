@@ -20,7 +20,7 @@ import (
 // inModule runs the real simctl in a folder of this module, where go test finds packages.
 func inModule(t *testing.T, folder string) *invocation {
 	testlevel.Costly(t)
-	testlevel.Reads(t, "../../../internal/report/triage/*_test.go") // the systems that --test names
+	testlevel.Reads(t, "../../../internal/report/analysis/*_test.go") // the systems that --test names
 	testlevel.Reads(t, "../../../internal/hunt/remote/endtoend/*_test.go")
 	return &invocation{t: t, dir: filepath.Join("..", "..", "..", folder), real: true, env: []string{linkOnce()}}
 }

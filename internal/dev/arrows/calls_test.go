@@ -16,21 +16,21 @@ import (
 	"distsim/internal/dev/testlevel"
 )
 
-// steps are the functions that shrink, explain and certify, by package. Other packages import these
+// steps are the functions that shrink, explain and measure a baseline, by package. Other packages import these
 // for their types, so the rule is about uses of the functions and not about imports.
 var steps = map[string][]string{
 	"distsim/internal/shrink":         {"Search"},
-	"distsim/internal/shrink/reduce":  {"Reduce"},
+	"distsim/internal/shrink/reduce":  {"Reduce", "Minimize"},
 	"distsim/internal/explain/causes": {"Explain"},
-	"distsim/internal/report/certify": {"Measure", "MeasureFutures", "Check"},
+	"distsim/internal/report/certify": {"Measure", "MeasureSeeds", "MeasureFutures"},
 }
 
 // mayUse reports whether the package in a folder may use the steps of another.
 func mayUse(folder, pkg string) bool {
-	return folder == "internal/report/triage" || folder == "internal/shrink/reduce" && pkg == "distsim/internal/shrink"
+	return folder == "internal/report/analysis" || folder == "internal/shrink/reduce" && pkg == "distsim/internal/shrink"
 }
 
-// strayCalls lists the uses of steps that bypass triage, outside tests.
+// strayCalls lists the uses of steps that bypass package analysis, outside tests.
 func strayCalls(t *testing.T, tree fs.FS, may func(folder, pkg string) bool) (found []string) {
 	t.Helper()
 	fset := token.NewFileSet()
@@ -83,11 +83,11 @@ func uses(fset *token.FileSet, file *ast.File, spec *ast.ImportSpec, pkg string)
 	return found
 }
 
-func TestOnlyTriageShrinksExplainsAndCertifies(t *testing.T) {
+func TestOnlyAnalysisShrinksExplainsAndMeasures(t *testing.T) {
 	testlevel.Costly(t)
 	repository := os.DirFS("../../..")
 	for _, use := range strayCalls(t, repository, mayUse) {
-		t.Errorf("%s: call internal/report/triage instead, so that simctl and go test treat a failure alike", use)
+		t.Errorf("%s: call internal/report/analysis instead, so that simctl and go test treat a failure alike", use)
 	}
 	all := strings.Join(strayCalls(t, repository, func(_, _ string) bool { return false }), "\n") + "\n"
 	for pkg, names := range steps {
@@ -109,7 +109,7 @@ func TestStrayCallsAreReported(t *testing.T) {
 		{"cmd/simctl/a.go", `import . "distsim/internal/report/certify"`, 1},
 		{"internal/shrink/reduce/a.go", `import "distsim/internal/report/certify"; func f() { certify.Measure() }`, 1},
 		{"cmd/simctl/a.go", `import "distsim/internal/explain/causes"; var x causes.Explanation`, 0},
-		{"internal/report/triage/a.go", `import "distsim/internal/shrink/reduce"; func f() { reduce.Reduce() }`, 0},
+		{"internal/report/analysis/a.go", `import "distsim/internal/shrink/reduce"; func f() { reduce.Reduce() }`, 0},
 	} {
 		tree := fstest.MapFS{c.file: {Data: []byte("package p; " + c.code)}}
 		if got := strayCalls(t, tree, mayUse); len(got) != c.want {

@@ -16,9 +16,9 @@ import (
 	"distsim/internal/describe/story"
 	"distsim/internal/describe/transcript"
 	"distsim/internal/explain/causes"
+	"distsim/internal/report/analysis"
 	"distsim/internal/report/certify"
 	"distsim/internal/report/page"
-	"distsim/internal/report/triage"
 	"distsim/internal/run"
 	"distsim/internal/shrink/reduce"
 	"distsim/sim"
@@ -80,9 +80,9 @@ func Example_reduce() {
 	// Output: 1 <nil>
 }
 
-func Example_triageAndCertify() {
+func Example_analyzeAndCertify() {
 	subject, failed := failure()
-	f, err := triage.Run(subject, failed, triage.Options{Property: "linearizable", Explain: true, Certify: true})
+	f, err := analysis.Run(subject, failed, analysis.Options{Property: "linearizable", Explain: true, Certify: true, Shrink: analysis.FewFaults})
 	must(err)
 	plan := f.Plan
 	share := certify.Measure(subject, plan, "linearizable", certify.Options{})

@@ -1,4 +1,4 @@
-// Package reporttest reads an HTML report in a test, without a browser.
+// Package reporttest makes the report of a plan in a test, and reads an HTML report without a browser.
 package reporttest
 
 import (

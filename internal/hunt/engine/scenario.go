@@ -97,7 +97,7 @@ type Scenario struct {
 	// SizesElsewhere are the smaller parameters that the other process offers for shrinking; nil: none.
 	SizesElsewhere reduce.Sizes
 
-	// RankElsewhere finds the unusual steps of a failure in the other process; see triage.Options.
+	// RankElsewhere finds the unusual steps of a failure in the other process; see analysis.Options.
 	RankElsewhere func(*run.Result, string, causes.RankOptions) *causes.Unusual
 
 	// Test is set, beside Elsewhere, for a test that simctl runs. It is not part of the API.

@@ -1,78 +1,66 @@
-// Package analysis is the one sequence from a failed run to its explanation, for go test and for simctl: shrink it,
-// explain and certify the result, rank its steps, and note what was left unfinished. The callers choose budgets,
-// deadlines, file names and text.
 package analysis
 
 import (
 	"cmp"
 	"time"
 
+	"distsim/faults"
+	"distsim/internal/explain/account"
 	"distsim/internal/explain/causes"
 	"distsim/internal/report/cause"
 	"distsim/internal/report/certify"
-	"distsim/internal/report/shrunk"
-	"distsim/internal/report/triage"
 	"distsim/internal/run"
 	"distsim/internal/shrink"
 	"distsim/internal/shrink/reduce"
 )
 
-// Options select the steps and bound them.
-type Options struct {
-	// These are as for triage. Search.Stop must not be nil, and ends the search and the ranking.
-	triage.Options
-
-	Time TimeLimit
-
-	Stop          func() bool   // ends the explanation and the baseline; must not be nil
-	SearchStopped func() string // why Search.Stop would have ended the search, for its note; may be nil
-	LaterStopped  func() string // likewise for Stop and the later steps
-
-	// Shrunk leaves out the search and the baseline, for a plan that is the result of an earlier search.
-	Shrunk bool
-
-	// Cause is the narrower name of the cause that the search must keep. "": that of the first violation of Property if
-	// the run has guests with sockets, and otherwise any.
-	Cause string
-
-	// OnlyIfSmaller ignores a search that has made nothing smaller. The failed run is then explained, and has no baseline.
-	OnlyIfSmaller bool
-
-	// BuiltIn says that the handlers are not the user's own. Their outline gets no hints.
-	BuiltIn bool
-
-	// RankFirst ranks the steps before the baseline is measured, for a user who may interrupt the latter.
-	RankFirst bool
-
-	// Paced is called once, early in the analysis of a run with guests; may be nil.
-	Paced func(Pace)
-
-	// AroundSearch and AroundRanking call their step, so that a caller can show progress, repeat the step or replace it.
-	// Neither may be nil.
-	AroundSearch  func(search Search) (*triage.Failure, error)
-	AroundRanking func(rank Rank) *causes.Unusual
-}
-
-// Search shrinks the failed run within some bounds.
-type Search func(reduce.Options) (*triage.Failure, error)
-
-// Rank ranks the steps of the explained run. It returns nil without Options.Rank, or if it cannot.
-type Rank func() *causes.Unusual
-
-// Result is what has been made of a failed run.
-type Result struct {
-	*triage.Failure
-	Replaced   bool // Failure is of the plan that the search found, and not of the failed run
-	Unfinished shrunk.Unfinished
-}
-
-// Run analyzes a failed run. If the counterexample runs but cannot be explained, it returns that with the error.
-func Run(s reduce.Subject, failed *run.Result, o Options) (*Result, error) {
-	if failed.Cost().Costly && o.Paced != nil {
-		s = timed(s, time.Now, o.Paced)
+// Run analyzes a failed run. It returns [reduce.ErrHangs] for a run that it should shrink but that hangs, and [shrink.ErrHolds]
+// if the failure does not reproduce. If the counterexample runs but cannot be explained, it returns that with the error.
+func Run(s reduce.Subject, failed *run.Result, o Options) (*Failure, error) {
+	a := newAnalyzer(s, failed, o)
+	if err := a.shrink(); err != nil {
+		return nil, err
 	}
+	plan := failed.Plan
+	if a.Replaced {
+		plan = a.Search.Plan
+	}
+	stop := a.o.Budget.forExplaining()
+	measures := o.Certify && (a.Replaced || o.Shrink == AsItIs) && !stop.now()
+	overrun, err := a.explain(plan, stop)
+	if a.Small == nil {
+		return nil, err
+	}
+	if a.Replaced && a.Search.Size() != a.Search.Before && !stop.now() {
+		a.Search.Another = a.Search.Another || cause.StallsOtherwise(a.subject, a.failed, a.Small, o.Property)
+	}
+	if err != nil {
+		return &a.Failure, err
+	}
+	if o.Explain {
+		a.rank(overrun, stop())
+	}
+	if measures {
+		a.certify(plan)
+	}
+	return &a.Failure, nil
+}
+
+// An analyzer fills in a Failure, step by step.
+type analyzer struct {
+	Failure
+	o       Options
+	subject reduce.Subject
+	failed  *run.Result
+}
+
+func newAnalyzer(s reduce.Subject, failed *run.Result, o Options) *analyzer {
 	if failed.Cost().Costly {
-		s = remembering(s, func() bool { return !failed.WentOn || o.Stop() }) // or else every candidate is a plain run
+		if o.Paced != nil {
+			s = timed(s, time.Now, o.Paced)
+		}
+		// If the failure needs extra time, every candidate of a search is a plain run, and none is repeated.
+		s = remembering(s, func() bool { return !failed.WentOn || o.Budget.Stop.now() })
 	}
 	if o.Cause == "" && failed.Evidence().Causes {
 		o.Cause = cause.First(failed, o.Property)
@@ -80,141 +68,152 @@ func Run(s reduce.Subject, failed *run.Result, o Options) (*Result, error) {
 	if o.Cause != "" {
 		s, failed = cause.Leading(s, o.Cause), cause.Lead(failed, o.Cause)
 	}
-	r := &Result{}
-	found, err := r.search(s, failed, o)
-	if err != nil {
-		return nil, err
-	}
-	mostOver, ownOver := o.Time.until(o.Time.share(lastEnd)), o.Time.after(max(o.Time.share(forExplaining), time.Second))
-	o = o.until(func() bool { return ownOver() && mostOver() })
-	plan := failed.Plan
-	if r.Replaced {
-		plan = found.Plan
-	}
-
-	steps := o.Options
-	steps.Rank = false
-	later := step{}
-	analyze := func() (*triage.Failure, error) {
-		later = begin(failed, grace(o.Search.Budget)/3)
-		steps.Search.Stop = later.stop(o.Stop)
-		return triage.Analyze(later.subject(s), plan, steps)
-	}
-	measures := o.Certify && r.Replaced && !o.Stop()
-	certifyLast := measures && o.Explain && o.RankFirst
-	steps.Certify = measures && !certifyLast
-	r.Failure, err = analyze()
-	if r.Failure == nil {
-		return nil, err
-	}
-	if r.Replaced && found.Size() != found.Before && !o.Stop() {
-		found.Another = found.Another || cause.StallsOtherwise(s, failed, r.Small, o.Property)
-	}
-	r.Search = found
-	overrun := later.guard.Reason()
-	if err != nil || !o.Explain {
-		r.Unfinished.Baseline(overrun)
-		return r, err
-	}
-	cutShort := o.Stop()
-	o = o.until(mostOver)
-	if !o.BuiltIn {
-		o.Shown = r.Why.Shown(r.Small.Trace)
-	}
-	// The text about a run of handlers needs the ranking only for its hints.
-	needed := r.Why.Account == nil || !o.TextOnly || o.Shown != nil
-	o.Rank = o.Rank && overrun == "" && needed
-	overrun = cmp.Or(overrun, r.rank(s, o))
-	r.noteUnfinished(cutShort, overrun, o)
-	if !certifyLast {
-		return r, nil
-	}
-	o, overrun = o.until(o.Time.after(o.Time.left(forBaseline))), ""
-	if !o.Stop() {
-		steps.Explain, steps.Certify = false, true
-		certified, err := analyze()
-		if err != nil {
-			return nil, err
-		}
-		r.Plan = certified.Plan
-		overrun = later.guard.Reason()
-	} else if plan.Expect != nil {
-		r.Plan.Expect.Seeds = plan.Expect.Seeds // simctl fixed can still run the seed that has failed
-	}
-	if o.Stop() && !certify.Suffices(r.Plan.Expect) {
-		overrun = reason(o.LaterStopped)
-	}
-	r.Unfinished.Baseline(overrun)
-	return r, nil
+	return &analyzer{o: o, subject: s, failed: failed}
 }
 
-// search shrinks the failed run, and decides whether the later steps take the result.
-func (r *Result) search(s reduce.Subject, failed *run.Result, o Options) (shrink.Found, error) {
-	if o.Shrunk {
-		return shrink.Found{}, nil
+// shrink searches for a smaller run, and decides whether the later steps take it.
+func (a *analyzer) shrink() (err error) {
+	if a.o.Shrink == AsItIs {
+		return nil
 	}
-	if o.Cause != "" {
-		s, failed = cause.Only(s, failed, o.Property, o.Cause)
+	late := a.o.Budget.Time.searchOver()
+	var why string // the latest search was stopped
+	search := func(o reduce.Options) (found shrink.Found, err error) {
+		found, why, err = a.search(o, a.o.Budget.until(late))
+		return found, err
 	}
-	var search step
-	late := o.Time.searchOver()
-	o = o.until(late)
-	small, err := o.AroundSearch(func(bounds reduce.Options) (*triage.Failure, error) {
-		search = begin(failed, grace(bounds.Budget))
-		own := bounds.Stop
-		bounds.Enough, bounds.Stop = o.Time.after(o.Time.share(forPolishing)), search.stop(func() bool { return own() || late() })
-		return triage.Run(search.subject(s), failed, triage.Options{Property: o.Property, Search: bounds, Minimize: true})
-	})
+	if a.o.AroundSearch != nil {
+		a.Search, err = a.o.AroundSearch(search)
+	} else {
+		a.Search, err = search(a.o.Search)
+	}
 	if err != nil {
-		return shrink.Found{}, err
+		return err
 	}
-	found := small.Search
-	found.Stopped = found.Stopped || search.guard.Reason() != "" // it may have ended only the search for an unpinned plan
-	why := search.guard.Reason()
-	if found.Stopped && why == "" {
-		why = reason(o.SearchStopped)
-	}
+	found := &a.Search
 	if reduce.IsPlain(found.Plan) && late() { // only its polishing has ended early
 		found.Stopped, found.CutShort = false, false
 	}
-	r.Unfinished.Search(found, why)
-	r.Replaced = !o.OnlyIfSmaller || found.Size() != found.Before || found.Plan.Calm != failed.Plan.Calm && !failed.Cost().Costly
-	return found, nil
+	a.Unfinished.Search(*found, why)
+	// Of a costly run, only a change of size is worth a second report.
+	calmer := found.Plan.Calm != a.failed.Plan.Calm && !a.failed.Cost().Costly
+	a.Replaced = !a.o.OnlyIfSmaller || found.Size() != found.Before || calmer
+	return nil
 }
 
-// rank adds the unusual steps to the explanation. It returns why its guard has ended that, if it has.
-func (r *Result) rank(s reduce.Subject, o Options) (overrun string) {
-	r.Why.SetUnusual(o.AroundRanking(func() *causes.Unusual {
-		if !o.Rank || o.Search.Stop() {
-			return nil
-		}
-		var ranking step
-		if o.RankElsewhere == nil { // a guard would not see the runs of another process
-			ranking = begin(r.Small, grace(o.Search.Budget)/3)
-		}
-		o.Search.Stop, o.RankSpent = ranking.stop(o.Search.Stop), o.Time.spent(o.Time.left(forRanking)*3/4)
-		defer func() { overrun = ranking.guard.Reason() }()
-		return triage.Unusual(ranking.subject(s), r.Small, o.Options)
-	}))
-	return overrun
+// search is one search for a smaller run. If that is stopped, it says why.
+func (a *analyzer) search(o reduce.Options, stop Stop) (found shrink.Found, why string, err error) {
+	s, failed, budget := a.subject, a.failed, a.o.Budget
+	if a.o.Cause != "" {
+		s, failed = cause.Only(s, failed, a.o.Property, a.o.Cause)
+	}
+	g, own := budget.guard(failed, 1), o.Stop
+	o.Budget, o.Enough = budget.Search, budget.Time.after(budget.Time.share(forPolishing))
+	o.Stop = g.stop(func() bool { return own != nil && own() || stop.now() })
+	s = searched(g.subject(s))
+	if a.o.Shrink == FewFaults {
+		found, err = reduce.Reduce(s, failed, a.o.Property, o)
+	} else {
+		found, err = reduce.Minimize(s, failed, a.o.Property, account.CountFaults, o)
+	}
+	if err != nil {
+		return found, "", err
+	}
+	if found.StepsBefore > 0 || found.Unpinned != nil || failed.Cost().Costly {
+		found.Plan.Expect = &faults.Expect{Seeds: seedsOf(s, failed)}
+	}
+	if found.Unpinned != nil {
+		found.Plan.Expect.Unpinned = &found.Unpinned.Plan
+	}
+	a.Overrun = g.reason()
+	found.Stopped = found.Stopped || a.Overrun != "" // the guard may have ended only the search for an unpinned plan
+	return found, cmp.Or(a.Overrun, stop(), "it was stopped"), nil
 }
 
-// noteUnfinished says why the explanation was cut short, or has no unusual steps.
-func (r *Result) noteUnfinished(cutShort bool, overrun string, o Options) {
+// explain runs the plan to report, and explains it if that is asked for. It returns why its guard has ended that, if it has.
+func (a *analyzer) explain(plan faults.Plan, stop Stop) (overrun string, err error) {
+	g := a.o.Budget.guard(a.failed, laterSteps)
+	s, property := g.subject(a.subject), a.o.Property
+	if a.Small, err = s.Run(plan, run.Options{Records: a.o.Explain}); err != nil {
+		a.Small = nil
+		return "", err
+	}
+	a.Plan = recorded(a.Small, property)
+	if plan.Expect != nil {
+		a.Plan.Expect.Unpinned = plan.Expect.Unpinned
+	}
+	if a.o.Explain {
+		o := causes.Options{Budget: a.o.Budget.Later, Stop: g.stop(stop.now), TextOnly: a.o.TextOnly, NoRates: a.o.NoRates}
+		a.Why, err = causes.Explain(explained(s, a.Small, property), a.Small, property, o)
+	}
+	return g.reason(), err
+}
+
+// rank adds the unusual steps to the explanation, and notes why either is incomplete. The arguments say why the
+// explanation's guard or its Stop has ended it.
+func (a *analyzer) rank(overrun, stopped string) {
+	budget := a.o.Budget
+	stop := budget.forRanking()
+	o := causes.RankOptions{Budget: budget.Later}
+	if a.o.Rank && !a.o.BuiltIn {
+		o.Shown = a.Why.Shown(a.Small.Trace)
+	}
+	// The text about a run with an account needs the ranking only for its hints.
+	needed := a.Why.Account == nil || !a.o.TextOnly || o.Shown != nil
+	ranks := a.o.Rank && needed && overrun == ""
+	step := func() {
+		if ranks && !stop.now() {
+			o.Spent = budget.Time.spent(budget.Time.left(forRanking) * 3 / 4)
+			overrun = a.findUnusual(o, stop)
+		}
+	}
+	if a.o.AroundRanking != nil {
+		a.o.AroundRanking(step)
+	} else {
+		step()
+	}
+	if a.Why.Unusual == nil {
+		stopped = cmp.Or(stopped, stop())
+	}
 	switch {
 	case overrun != "":
-		r.Unfinished.Overrun(overrun)
-	case cutShort || r.Why.Unusual == nil && o.Stop():
-		r.Unfinished.Stopped(reason(o.LaterStopped))
-	case o.Rank && !r.Small.Cost().Costly:
-		r.Unfinished.Ranking(r.Why, o.ExplainBudget)
+		a.Unfinished.Overrun(overrun)
+	case stopped != "":
+		a.Unfinished.Stopped(stopped)
+	case ranks && a.Small.Evidence().Memory:
+		a.Unfinished.Ranking(a.Why, budget.Later)
 	}
 }
 
-// reason is what a caller says about a stop, if it says anything.
-func reason(why func() string) string {
-	if why == nil {
-		return "it was stopped"
+// findUnusual ranks the steps, if the run has the evidence for that. It returns why its guard has ended it, if it has.
+func (a *analyzer) findUnusual(o causes.RankOptions, stop Stop) (overrun string) {
+	small, property := a.Small, a.o.Property
+	if e := small.Evidence(); !e.Memory && !e.Packets { // the state is in other processes, whose libraries log every message
+		return ""
 	}
-	return why()
+	if a.o.RankElsewhere != nil { // a guard would not see the runs of another process
+		o.Stop = stop.now
+		a.Why.SetUnusual(a.o.RankElsewhere(small, property, o))
+		return ""
+	}
+	g := a.o.Budget.guard(small, laterSteps)
+	o.Stop = g.stop(stop.now)
+	a.Why.SetUnusual(causes.Rank(searched(untilViolated(g.subject(a.subject), small, property)), small, property, o))
+	return g.reason()
+}
+
+// certify adds the baseline to the plan. It comes last, since a user who interrupts the analysis misses it least.
+func (a *analyzer) certify(found faults.Plan) {
+	if found.Expect != nil { // even without a baseline, simctl fixed can run the seed that has failed
+		a.Plan.Expect.Seeds = found.Expect.Seeds
+	}
+	g, stop := a.o.Budget.guard(a.failed, laterSteps), a.o.Budget.forBaseline()
+	if !stop.now() {
+		a.measure(g.subject(a.subject), g.stop(stop.now))
+	}
+	why := g.reason()
+	if stop.now() && !certify.Suffices(a.Plan.Expect) {
+		why = stop()
+	}
+	a.Unfinished.Baseline(why)
 }

@@ -8,11 +8,20 @@ import (
 	"distsim/internal/dev/testlevel"
 	"distsim/internal/explain/causes"
 	"distsim/internal/report/analysis"
-	"distsim/internal/report/triage"
 	"distsim/internal/run"
+	"distsim/internal/shrink"
 	"distsim/internal/shrink/reduce"
 	"distsim/scenarios"
 )
+
+func stopIf(left *bool) analysis.Stop {
+	return func() string {
+		if *left {
+			return "the user has left"
+		}
+		return ""
+	}
+}
 
 // A user may interrupt the analysis when its ranking begins, or when that has ended.
 func TestWhatAnInterruptLeaves(t *testing.T) {
@@ -24,30 +33,21 @@ func TestWhatAnInterruptLeaves(t *testing.T) {
 	}
 	for _, c := range []struct {
 		name                    string
-		rankFirst, afterRanking bool
+		before, after           bool // the ranking, the user leaves
 		ranked, baseline, noted bool
 	}{
-		{name: "baseline first, before the ranking", baseline: true, noted: true},
-		{name: "baseline first, after the ranking", afterRanking: true, ranked: true, baseline: true},
-		{name: "ranking first, before it", rankFirst: true, noted: true},
-		{name: "ranking first, after it", rankFirst: true, afterRanking: true, ranked: true, noted: true},
+		{name: "before the ranking", before: true, after: true, noted: true},
+		{name: "after the ranking", after: true, ranked: true, noted: true},
+		{name: "never", ranked: true, baseline: true},
 	} {
-		stopped := false
-		stop := func() bool { return stopped }
-		bounds := reduce.Options{Budget: 20_000, Stop: stop}
+		left := false
 		r, err := analysis.Run(s.Subject(), failed.Result, analysis.Options{
-			Options: triage.Options{
-				Property: reduce.Broken(failed.Result, nil), Search: bounds, ExplainBudget: 200_000,
-				Explain: true, Rank: true, Certify: true,
-			},
-			Stop:         stop,
-			LaterStopped: func() string { return "the user has left" },
-			RankFirst:    c.rankFirst,
-			AroundSearch: func(search analysis.Search) (*triage.Failure, error) { return search(bounds) },
-			AroundRanking: func(rank analysis.Rank) *causes.Unusual {
-				stopped = !c.afterRanking
-				defer func() { stopped = true }()
-				return rank()
+			Property: reduce.Broken(failed.Result, nil), Explain: true, Rank: true, Certify: true,
+			Budget: analysis.Budget{Search: 20_000, Later: 200_000, Stop: stopIf(&left)},
+			AroundRanking: func(rank func()) {
+				left = c.before
+				rank()
+				left = c.after
 			},
 		})
 		if err != nil {
@@ -74,18 +74,13 @@ func TestAnInterruptedSearchIsFollowedOnlyByTheRunsToPrint(t *testing.T) {
 		runs++
 		return inner(plan, o)
 	}
-	stop := func() bool { return stopped }
-	bounds := reduce.Options{Budget: 20_000, Stop: stop}
 	_, err = analysis.Run(subject, failed.Result, analysis.Options{
-		Options:      triage.Options{Property: reduce.Broken(failed.Result, nil), Search: bounds, Explain: true, Rank: true, Certify: true},
-		Stop:         stop,
-		LaterStopped: func() string { return "the user has left" },
-		RankFirst:    true,
-		AroundSearch: func(search analysis.Search) (*triage.Failure, error) {
+		Property: reduce.Broken(failed.Result, nil), Explain: true, Rank: true, Certify: true,
+		Budget: analysis.Budget{Search: 20_000, Stop: stopIf(&stopped)},
+		AroundSearch: func(search analysis.Search) (shrink.Found, error) {
 			defer func() { runs, stopped = 0, true }()
-			return search(bounds)
+			return search(reduce.Options{})
 		},
-		AroundRanking: func(rank analysis.Rank) *causes.Unusual { return rank() },
 	})
 	if err != nil || runs != 2 {
 		t.Errorf("got %v and %d runs, want only those for the records and the fields", err, runs)
@@ -103,18 +98,14 @@ func TestWhichTextsGetHints(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		never, ranked, hints := func() bool { return false }, false, false
+		ranked, hints := false, false
 		_, err = analysis.Run(s.Subject(), failed.Result, analysis.Options{
-			Options: triage.Options{
-				Property: reduce.Broken(failed.Result, nil), Search: reduce.Options{Stop: never}, ExplainBudget: 1000,
-				Explain: true, TextOnly: true, Rank: true,
-				RankElsewhere: func(_ *run.Result, _ string, o causes.RankOptions) *causes.Unusual {
-					ranked, hints = true, len(o.Shown) > 0
-					return nil
-				},
+			Property: reduce.Broken(failed.Result, nil), Budget: analysis.Budget{Later: 1000}, Shrink: analysis.AsItIs,
+			Explain: true, TextOnly: true, Rank: true, BuiltIn: c.builtIn,
+			RankElsewhere: func(_ *run.Result, _ string, o causes.RankOptions) *causes.Unusual {
+				ranked, hints = true, len(o.Shown) > 0
+				return nil
 			},
-			Stop: never, Shrunk: true, BuiltIn: c.builtIn,
-			AroundRanking: func(rank analysis.Rank) *causes.Unusual { return rank() },
 		})
 		if err != nil || ranked != c.hints || hints != c.hints {
 			t.Errorf("%+v: ranked %t, hints %t, error %v", c, ranked, hints, err)

@@ -7,8 +7,9 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/describe/story"
+	"distsim/internal/dev/reporttest"
 	"distsim/internal/explain/causes"
-	"distsim/internal/report/triage"
+	"distsim/internal/report/analysis"
 	"distsim/internal/run"
 	"distsim/internal/shrink/reduce"
 	"distsim/sim/simtest"
@@ -27,7 +28,7 @@ func TestTheAnalysisOfTwoHoldersIsBrief(t *testing.T) {
 		return o.Result, nil
 	}}
 	const seeds = 25
-	var f *triage.Failure
+	var f *analysis.Failure
 	var end int64
 	goesOn := func(s story.Step) bool { return s.AtNS > end }
 	for seed := 1; f == nil || !slices.ContainsFunc(f.Small.Stories()[0].Steps, goesOn); seed++ {
@@ -37,7 +38,7 @@ func TestTheAnalysisOfTwoHoldersIsBrief(t *testing.T) {
 		plan := try(t, k.Config(), seed, k.Build).Plan
 		plan.Quotas = []faults.Quota{{Client: 1, Ops: 3}, {Client: 2, Ops: 3}, {Client: 3, Ops: 3}}
 		plan.Faults = slices.DeleteFunc(plan.Faults, func(e faults.Entry) bool { return e.Fault.Kind() == "clock_offset" })
-		if explained, err := triage.Analyze(subject, plan, triage.Options{Property: "one-holder", Explain: true, ExplainBudget: 1}); err == nil {
+		if explained, err := reporttest.Analyze(subject, plan, analysis.Options{Property: "one-holder", Explain: true, Budget: analysis.Budget{Later: 1}}); err == nil {
 			f, end = explained, explained.Why.Steps[len(explained.Why.Steps)-1].AtNS
 		}
 	}
@@ -46,7 +47,7 @@ func TestTheAnalysisOfTwoHoldersIsBrief(t *testing.T) {
 	}
 
 	runs = 0
-	unusual := triage.Unusual(subject, f.Small, triage.Options{Property: "one-holder", ExplainBudget: 100_000_000})
+	unusual := causes.Rank(subject, f.Small, "one-holder", causes.RankOptions{Budget: 100_000_000})
 	if len(unusual.Steps) > 0 || runs > 45 {
 		t.Errorf("got %d unusual steps after %d runs, want none after at most half of 90", len(unusual.Steps), runs)
 	}

@@ -11,7 +11,7 @@ import (
 	"distsim/internal/dev/sweep"
 	"distsim/internal/dev/testlevel"
 	"distsim/internal/hunt/engine"
-	"distsim/internal/report/triage"
+	"distsim/internal/report/analysis"
 	"distsim/internal/run"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
@@ -37,7 +37,7 @@ func TestSweepAnomalies(t *testing.T) {
 				if r.Anomaly != c.want {
 					t.Errorf("seed %d: got %s, want %s", seed, r.Detail, c.want)
 				}
-				small, err := triage.Run(s.Subject(), run.Result, triage.Options{Property: r.Property})
+				small, err := analysis.Run(s.Subject(), run.Result, analysis.Options{Property: r.Property, Shrink: analysis.FewFaults})
 				if err != nil {
 					t.Fatal(err)
 				}

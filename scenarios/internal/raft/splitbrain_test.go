@@ -11,7 +11,7 @@ import (
 	"distsim/internal/dev/testlevel"
 	"distsim/internal/explain/causes"
 	"distsim/internal/hunt/engine"
-	"distsim/internal/report/triage"
+	"distsim/internal/report/analysis"
 	"distsim/scenarios/internal/kit"
 )
 
@@ -41,7 +41,7 @@ func TestSweepSplitBrainIsExplainedByItsPartition(t *testing.T) {
 	for seed := 1; seed <= testlevel.Pick(t, 1, 2, 60); seed++ {
 		failing := scenariotest.MustRun(t, s, scenariotest.Seeded(uint64(seed)), engine.Options{})
 		for _, property := range []string{onePrimary, ackedKept, kit.Linearizable} {
-			small, err := triage.Run(s.Subject(), failing.Result, triage.Options{Property: property})
+			small, err := analysis.Run(s.Subject(), failing.Result, analysis.Options{Property: property, Shrink: analysis.FewFaults})
 			if err != nil {
 				t.Fatal(err)
 			}

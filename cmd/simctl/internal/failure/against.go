@@ -10,7 +10,6 @@ import (
 	"distsim/internal/describe/compare"
 	"distsim/internal/describe/portable"
 	"distsim/internal/report/analysis"
-	"distsim/internal/report/triage"
 	"distsim/internal/shrink"
 	"distsim/internal/shrink/reduce"
 )
@@ -31,19 +30,19 @@ type Comparison struct {
 // shrinkAgainst makes a run small and compares it with another version, if there is one. Listing the operations
 // copies a bug of the clients into the plan, so a list that fails there gives way to a drawn
 // workload that does not.
-func (r *Report) shrinkAgainst(ctx context.Context, search analysis.Search, bounds reduce.Options) (*triage.Failure, *Comparison, error) {
+func (r *Report) shrinkAgainst(ctx context.Context, search analysis.Search, bounds reduce.Options) (shrink.Found, *Comparison, error) {
 	small, err := r.shrink(search, bounds)
 	if err != nil {
-		return nil, nil, fmt.Errorf("cannot shrink: %w", err)
+		return small, nil, fmt.Errorf("cannot shrink: %w", err)
 	}
 	if r.Asked.Against == nil {
 		return small, nil, nil
 	}
-	compared, err := r.compareWith(ctx, r.Asked.Against, small.Search.Plan)
+	compared, err := r.compareWith(ctx, r.Asked.Against, small.Plan)
 	if err != nil {
-		return nil, nil, fmt.Errorf("--against: %w", err)
+		return small, nil, fmt.Errorf("--against: %w", err)
 	}
-	if !bounds.KeepClients && r.listsTheBug(ctx, small.Search, compared) && ctx.Err() == nil {
+	if !bounds.KeepClients && r.listsTheBug(ctx, small, compared) && ctx.Err() == nil {
 		bounds.KeepClients = true
 		if drawn, again, err := r.shrinkAgainst(ctx, search, bounds); err == nil && again.Verdict == "holds" {
 			return drawn, again, nil

@@ -1,5 +1,5 @@
 // Package failure takes a failed run to its shrunk plan, its explanation and its HTML reports, and checks its fix.
-// It is the commands' only way to package triage, so every kind of subject gets the same results.
+// It is the commands' only way to package analysis, so every kind of subject gets the same results.
 package failure
 
 import (
@@ -14,11 +14,9 @@ import (
 	"distsim/faults"
 	"distsim/internal/delve"
 	"distsim/internal/explain/account"
-	"distsim/internal/explain/causes"
 	"distsim/internal/files"
 	"distsim/internal/report/analysis"
 	"distsim/internal/report/shrunk"
-	"distsim/internal/report/triage"
 	"distsim/internal/run"
 	"distsim/internal/shrink"
 	"distsim/internal/shrink/reduce"
@@ -49,13 +47,13 @@ type Progress interface {
 
 // A Report is what Process has made of a failure.
 type Report struct {
-	*triage.Failure // nil if the run was not shrunk
-	Asked           Options
-	From            *subject.Plan
-	Failed          *scenarios.Run
-	Before, After   *account.Account // of the failed run and of the shrunk one; nil with guests
-	Against         *Comparison
-	Unfinished      shrunk.Unfinished
+	*analysis.Failure // nil if the run was not shrunk
+	Asked             Options
+	From              *subject.Plan
+	Failed            *scenarios.Run
+	Before, After     *account.Account // of the failed run and of the shrunk one; nil with guests
+	Against           *Comparison
+	Unfinished        shrunk.Unfinished // that of Failure, if there is one
 
 	File          string // of the shrunk plan, if it has one
 	Replay, Debug string // commands for the shrunk run; may be empty
@@ -68,7 +66,7 @@ func Process(ctx context.Context, from *subject.Plan, failed *scenarios.Run, o O
 	o.Search.Stop = ended(ctx)
 	r = &Report{From: from, Failed: failed, Asked: o}
 	if o.Shrink {
-		err = r.triage(ctx)
+		err = r.analyze(ctx)
 	}
 	if o.HTML != "" {
 		err = cmp.Or(r.writePages(), err)
@@ -78,7 +76,17 @@ func Process(ctx context.Context, from *subject.Plan, failed *scenarios.Run, o O
 
 func ended(ctx context.Context) func() bool { return func() bool { return ctx.Err() != nil } }
 
-func (r *Report) triage(ctx context.Context) error {
+// interrupted ends an analysis with its context.
+func interrupted(ctx context.Context) analysis.Stop {
+	return func() string {
+		if ctx.Err() != nil {
+			return "it was interrupted"
+		}
+		return ""
+	}
+}
+
+func (r *Report) analyze(ctx context.Context) error {
 	if err := r.checkGuests(); err != nil {
 		return err
 	}
@@ -91,7 +99,7 @@ func (r *Report) triage(ctx context.Context) error {
 	case f == nil || r.Asked.HTML == "": // a report can do without the explanation
 		return fmt.Errorf("cannot explain: %w", err)
 	}
-	r.Failure, r.Unfinished = f.Failure, f.Unfinished
+	r.Failure, r.Unfinished = f, f.Unfinished
 	return r.finish()
 }
 
@@ -135,26 +143,20 @@ func (r *Report) steps(ctx context.Context) analysis.Options {
 	s, asked := r.From.Subject, r.Asked
 	_, builtIn := scenarios.Find(scenarios.All(), s.Scenario.Name)
 	o := analysis.Options{
-		Options:       triage.Options{Property: asked.Property, Search: asked.Search, Certify: asked.Out != nil},
-		Stop:          asked.Search.Stop,
-		SearchStopped: func() string { return "it was interrupted" },
-		LaterStopped:  func() string { return "they were interrupted" },
-		RankFirst:     true,
-		BuiltIn:       builtIn,
-		Cause:         asked.Cause,
-		AroundSearch: func(search analysis.Search) (small *triage.Failure, err error) {
+		Property: asked.Property, Cause: asked.Cause, Certify: asked.Out != nil, BuiltIn: builtIn,
+		Budget: analysis.Budget{Search: asked.Search.Budget, Guarded: true, Stop: interrupted(ctx)},
+		AroundSearch: func(search analysis.Search) (small shrink.Found, err error) {
 			bounds := asked.Search
 			bounds.KeepShrunk = asked.Explain && asked.Out == nil // it then lists the steps that a replay does
 			small, r.Against, err = r.shrinkAgainst(ctx, search, bounds)
 			if err != nil {
-				return nil, searchError{err}
+				return small, searchError{err}
 			}
 			if asked.Explain {
 				r.announce("rerunning the shrunk plan to test its events")
 			}
 			return small, nil
 		},
-		AroundRanking: func(rank analysis.Rank) *causes.Unusual { return rank() },
 	}
 	if asked.Progress != nil {
 		o.Paced = func(p analysis.Pace) {
@@ -166,7 +168,7 @@ func (r *Report) steps(ctx context.Context) analysis.Options {
 		}
 	}
 	if asked.Explain {
-		o.Explain, o.ExplainBudget = true, shrunk.ExplainBudget(asked.Search.Budget)
+		o.Explain, o.Budget.Later = true, shrunk.ExplainBudget(asked.Search.Budget)
 		o.TextOnly = asked.TextOnly
 		o.Rank, o.RankElsewhere = asked.Rank, s.Scenario.RankElsewhere
 	}
@@ -174,7 +176,7 @@ func (r *Report) steps(ctx context.Context) analysis.Options {
 }
 
 // shrink is a search that shows its progress.
-func (r *Report) shrink(search analysis.Search, bounds reduce.Options) (*triage.Failure, error) {
+func (r *Report) shrink(search analysis.Search, bounds reduce.Options) (shrink.Found, error) {
 	if bar := r.Asked.Progress; bar != nil {
 		defer bar.Stop()
 		bounds.Better = func(p faults.Plan, s shrink.Seen, _ int) {

@@ -9,9 +9,9 @@ import (
 
 	"distsim/cmd/simctl/internal/subject"
 	"distsim/internal/hunt"
+	"distsim/internal/report/analysis"
 	"distsim/internal/report/cause"
 	"distsim/internal/report/certify"
-	"distsim/internal/report/triage"
 	"distsim/internal/shrink/reduce"
 )
 
@@ -64,7 +64,7 @@ func CheckFix(ctx context.Context, p *subject.Plan, o FixOptions) (f Fix, err er
 	if against != "" {
 		var old *subject.Version
 		if old, err = p.At(ctx, against); err == nil {
-			property, err = measure(ctx, p, old, property, stop)
+			property, err = measure(ctx, p, old, property)
 		}
 		if err = cmp.Or(ctx.Err(), err); err != nil {
 			return f, fmt.Errorf("--against %s: %w", against, err)
@@ -74,7 +74,7 @@ func CheckFix(ctx context.Context, p *subject.Plan, o FixOptions) (f Fix, err er
 	if err != nil {
 		return f, err
 	}
-	f.Certificate, err = triage.CheckFix(p.Scenario.Subject(), p.Plan, property, certify.Options{Stop: stop, Ran: estimating(o.Progress, time.Now, p.Env.Notef)})
+	f.Certificate, err = certify.Check(p.Scenario.Subject(), p.Plan, property, certify.Options{Stop: stop, Ran: estimating(o.Progress, time.Now, p.Env.Notef)})
 	if err == nil && original != nil {
 		original.run(ctx, property)
 		f.addOriginal(original)
@@ -107,7 +107,7 @@ func expected(file *subject.Plan) (string, error) {
 }
 
 // measure records in a plan how it fails on the old version of its test. A property of "" is whichever it violates.
-func measure(ctx context.Context, file *subject.Plan, v *subject.Version, property string, stop func() bool) (string, error) {
+func measure(ctx context.Context, file *subject.Plan, v *subject.Version, property string) (string, error) {
 	plan, pinned := cause.Unpinned(file.Plan) // another version seldom has the pinned schedule
 	old, failed, err := v.Try(ctx, plan)
 	if err != nil {
@@ -124,7 +124,7 @@ func measure(ctx context.Context, file *subject.Plan, v *subject.Version, proper
 	if _, fails := reduce.NewJudgeOf(old, property).Seen(failed); !fails {
 		return "", fmt.Errorf("on that version the plan violates %s, not %s; add --property %[1]s, or name another version", broken, property)
 	}
-	f, err := triage.Analyze(old, plan, triage.Options{Property: property, Search: reduce.Options{Stop: stop}, Certify: true})
+	f, err := analysis.Run(old, failed, analysis.Options{Property: property, Shrink: analysis.AsItIs, Certify: true, Budget: analysis.Budget{Stop: interrupted(ctx)}})
 	if err != nil {
 		return "", err
 	}

@@ -19,7 +19,6 @@ import (
 	"distsim/internal/dev/semanticstest"
 	"distsim/internal/dev/sweep"
 	"distsim/internal/dev/testlevel"
-	"distsim/internal/explain/causes"
 	"distsim/internal/guests/checkpoints"
 	"distsim/internal/hunt"
 	"distsim/internal/hunt/engine"
@@ -27,7 +26,6 @@ import (
 	"distsim/internal/plan/settings"
 	"distsim/internal/report/analysis"
 	"distsim/internal/report/cause"
-	"distsim/internal/report/triage"
 	"distsim/internal/run"
 	"distsim/internal/semantics"
 	"distsim/internal/shrink/reduce"
@@ -493,7 +491,6 @@ func tellsTheTruth(t *testing.T, r *run.Result) {
 // shrinks requires the shrunk plan to have the same cause, to be inside the model, and to pass on the corrected program.
 func shrinks(t *testing.T, buggy, correct hunt.Test, failed *run.Result, name string) {
 	t.Helper()
-	never := func() bool { return false }
 	left := testlevel.Pick[int64](t, 300_000, 1_000_000, 10_000_000) // in work, of which a million take about a CPU-second
 	counted := func(plan faults.Plan, opt run.Options) (*run.Result, error) {
 		r, err := buggy.Run(plan, opt)
@@ -504,10 +501,7 @@ func shrinks(t *testing.T, buggy, correct hunt.Test, failed *run.Result, name st
 	}
 	search := reduce.Options{Width: 1, Stop: func() bool { return left < 0 }}
 	small, err := analysis.Run(reduce.Subject{Run: counted}, failed, analysis.Options{
-		Options: triage.Options{Property: cause.Lead(failed, name).Findings[0].Property, Search: search},
-		Cause:   name, Stop: never,
-		AroundSearch:  func(shrink analysis.Search) (*triage.Failure, error) { return shrink(search) },
-		AroundRanking: func(analysis.Rank) *causes.Unusual { return nil },
+		Property: cause.Lead(failed, name).Findings[0].Property, Cause: name, Search: search,
 	})
 	if err != nil {
 		t.Fatal(err)

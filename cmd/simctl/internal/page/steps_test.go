@@ -14,8 +14,8 @@ import (
 	"distsim/internal/dev/browsertest"
 	"distsim/internal/explain/account"
 	"distsim/internal/plan/planfile"
+	"distsim/internal/report/analysis"
 	"distsim/internal/report/page"
-	"distsim/internal/report/triage"
 	"distsim/internal/run"
 	"distsim/scenarios"
 	"distsim/sim"
@@ -204,7 +204,7 @@ func TestThePageOpensWithTheOutline(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	f, err := triage.Run(s.Subject(), failed.Result, triage.Options{Property: failed.Result.Headline().Property, Minimize: true, Explain: true, TextOnly: true})
+	f, err := analysis.Run(s.Subject(), failed.Result, analysis.Options{Property: failed.Result.Headline().Property, Explain: true, TextOnly: true})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -6,8 +6,7 @@ import (
 	"distsim/faults"
 	"distsim/internal/explain/causes"
 	"distsim/internal/explain/outline"
-	"distsim/internal/report/shrunk"
-	"distsim/internal/report/triage"
+	"distsim/internal/report/analysis"
 	"distsim/internal/run"
 	"distsim/internal/shrink/reduce"
 	"distsim/scenarios"
@@ -27,7 +26,9 @@ func (b *Branch) Explain(property string) (*causes.Explanation, error) {
 	if subject.Sizes != nil {
 		subject.Sizes = sameDurations{subject.Sizes, b.Scenario.Params}
 	}
-	f, err := triage.Run(subject, whole.Result, triage.Options{Property: property, Search: reduce.Options{Budget: shrinkBudget}, Explain: true})
+	f, err := analysis.Run(subject, whole.Result, analysis.Options{
+		Property: property, Shrink: analysis.FewFaults, Explain: true, Budget: analysis.Budget{Search: shrinkBudget},
+	})
 	if err != nil {
 		return nil, err
 	}
@@ -51,9 +52,9 @@ func (b *Branch) Outline(property string, width int) (string, error) {
 		}
 		return outline.Text(told, &r.Findings[i], width), nil
 	}
-	f, err := triage.Run(subject, r, triage.Options{
-		Property: property, Minimize: true, Search: reduce.Options{KeepShrunk: len(b.Path.Changes) == 0},
-		Explain: true, TextOnly: true, ExplainBudget: shrunk.ExplainBudget(0),
+	f, err := analysis.Run(subject, r, analysis.Options{
+		Property: property, Search: reduce.Options{KeepShrunk: len(b.Path.Changes) == 0},
+		Explain: true, TextOnly: true,
 	})
 	if err != nil {
 		return "", err

@@ -11,7 +11,7 @@ import (
 	"distsim/internal/dev/sweep"
 	"distsim/internal/dev/testlevel"
 	"distsim/internal/plan/planfile"
-	"distsim/internal/report/triage"
+	"distsim/internal/report/analysis"
 	"distsim/internal/run"
 	"distsim/internal/shrink/reduce"
 	"distsim/scenarios"
@@ -85,7 +85,7 @@ func TestARegionThatIsLostFromTheStartCounts(t *testing.T) {
 }
 
 // firstFailure is that of the first seeds, shrunk and explained, or nil.
-func firstFailure(t *testing.T, cfg simtest.Config, build func(*sim.World)) *triage.Failure {
+func firstFailure(t *testing.T, cfg simtest.Config, build func(*sim.World)) *analysis.Failure {
 	t.Helper()
 	test, err := simtest.ForSimctl(cfg, build, 0)
 	if err != nil {
@@ -99,8 +99,8 @@ func firstFailure(t *testing.T, cfg simtest.Config, build func(*sim.World)) *tri
 		if len(r.Findings) == 0 {
 			continue
 		}
-		o := triage.Options{Property: outage.Property, Minimize: true, Explain: true, TextOnly: true, Search: reduce.Options{Budget: 3_000_000}}
-		f, err := triage.Run(reduce.Subject{Run: test.Run}, r, o)
+		o := analysis.Options{Property: outage.Property, Explain: true, TextOnly: true, Budget: analysis.Budget{Search: 3_000_000}}
+		f, err := analysis.Run(reduce.Subject{Run: test.Run}, r, o)
 		if err != nil {
 			t.Fatalf("seed %d has %v: %v", seed, r.Findings[0], err)
 		}
@@ -109,7 +109,7 @@ func firstFailure(t *testing.T, cfg simtest.Config, build func(*sim.World)) *tri
 	return nil
 }
 
-func wantOneFault(t *testing.T, f *triage.Failure, parts ...string) {
+func wantOneFault(t *testing.T, f *analysis.Failure, parts ...string) {
 	t.Helper()
 	if f == nil {
 		t.Fatal("no seed fails")
@@ -124,7 +124,7 @@ func wantOneFault(t *testing.T, f *triage.Failure, parts ...string) {
 }
 
 func TestABackoffWithoutALimitIsFound(t *testing.T) {
-	withLimit := func(limit time.Duration) *triage.Failure {
+	withLimit := func(limit time.Duration) *analysis.Failure {
 		cfg := simtest.Standard()
 		cfg.MaxOutage = time.Second
 		return firstFailure(t, cfg, func(w *sim.World) {

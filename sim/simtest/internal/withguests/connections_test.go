@@ -15,7 +15,7 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/explain/causes"
-	"distsim/internal/report/triage"
+	"distsim/internal/report/analysis"
 	"distsim/internal/run"
 	"distsim/internal/shrink/reduce"
 	"distsim/sim"
@@ -150,8 +150,8 @@ func TestExplanationNeedsTheReset(t *testing.T) {
 		t.Fatal(err)
 	}
 	check(t, fmt.Sprint(failed.Stories()[0].Steps), `"PAY p400" from c2 to n1 is held`, "!it is lost")
-	f, err := triage.Run(reduce.Subject{Run: system.Run}, failed, triage.Options{Property: "panic", Search: reduce.Options{Budget: 1_500_000},
-		Explain: true, ExplainBudget: 300_000})
+	f, err := analysis.Run(reduce.Subject{Run: system.Run}, failed, analysis.Options{Property: "panic",
+		Explain: true, Shrink: analysis.FewFaults, Budget: analysis.Budget{Search: 1_500_000, Later: 300_000}})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -18,9 +18,10 @@ import (
 	"distsim/faults"
 	"distsim/internal/describe/story"
 	"distsim/internal/describe/transcript"
+	"distsim/internal/dev/reporttest"
 	"distsim/internal/explain/causes"
+	"distsim/internal/report/analysis"
 	"distsim/internal/report/page"
-	"distsim/internal/report/triage"
 	"distsim/internal/run"
 	"distsim/internal/shrink/reduce"
 	"distsim/sim"
@@ -143,8 +144,8 @@ func TestFailureIsShrunkAndExplainedWithinItsBudget(t *testing.T) {
 		return r, err
 	}}
 	failed.Result.OutsideModel, failed.Result.Bounds = errors.New("the system has no model"), faults.Bounds{}
-	f, err := triage.Run(subject, failed.Result, triage.Options{Property: "linearizable", Search: reduce.Options{Budget: budget},
-		Explain: true, ExplainBudget: budget, Rank: true})
+	f, err := analysis.Run(subject, failed.Result, analysis.Options{Property: "linearizable",
+		Explain: true, Rank: true, Shrink: analysis.FewFaults, Budget: analysis.Budget{Search: budget, Later: budget}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -161,7 +162,7 @@ func TestFailureIsShrunkAndExplainedWithinItsBudget(t *testing.T) {
 	if err := f.Why.WriteText(&text, 1000); err != nil {
 		t.Fatal(err)
 	}
-	unshrunk, err := triage.Analyze(subject, failed.Plan, triage.Options{Property: "linearizable", Explain: true, TextOnly: true, ExplainBudget: 1})
+	unshrunk, err := reporttest.Analyze(subject, failed.Plan, analysis.Options{Property: "linearizable", Explain: true, TextOnly: true, Budget: analysis.Budget{Later: 1}})
 	if err != nil || unshrunk.Why.Runs > 4 || !strings.Contains(unshrunk.Why.Tested, "the fault (!) is enough") {
 		t.Errorf("without a budget, the explanation is %+v; want its 2 faults tested by at most 4 reruns; %v", unshrunk, err)
 	}
@@ -191,7 +192,13 @@ func TestRerunsEndAtACertainViolation(t *testing.T) {
 			}
 			return r, err
 		}}
-		f, err := triage.Analyze(subject, plan, triage.Options{Property: property, Explain: true, NoRates: true, Certify: true, ExplainBudget: 200_000})
+		failed, err := system.Run(plan, run.Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		f, err := analysis.Run(subject, failed, analysis.Options{
+			Property: property, Shrink: analysis.AsItIs, Explain: true, NoRates: true, Certify: true, Budget: analysis.Budget{Later: 200_000},
+		})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -11,8 +11,9 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/dev/reporttest"
 	"distsim/internal/explain/causes"
-	"distsim/internal/report/triage"
+	"distsim/internal/report/analysis"
 	"distsim/internal/run"
 	"distsim/internal/shrink/reduce"
 	"distsim/sim"
@@ -51,7 +52,7 @@ func TestErrorOfACheckLeadsToItsLogLines(t *testing.T) {
 	failed := replay(t, cfg, build, faults.Entry{At: sim.Time(50 * time.Millisecond), For: 400 * time.Millisecond, Fault: faults.Pause{Target: faults.On(sim.Server(1))}})
 	check(t, failed.Report(), "n1 logs: storing v1 (on put v1 from c1")
 
-	f, err := triage.Analyze(replaying(cfg, build), failed.Plan, triage.Options{Property: "check", Explain: true, Rank: true, ExplainBudget: 200_000})
+	f, err := reporttest.Analyze(replaying(cfg, build), failed.Plan, analysis.Options{Property: "check", Explain: true, Rank: true, Budget: analysis.Budget{Later: 200_000}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -70,7 +71,7 @@ func TestErrorOfACheckLeadsToItsLogLines(t *testing.T) {
 	check(t, unusual, "n1 logs: storing v1\n   it repeats the line at ", "none of ")
 }
 
-// replaying is a test as triage runs it.
+// replaying is a test as an analysis runs it.
 func replaying(cfg simtest.Config, build func(*sim.World)) reduce.Subject {
 	cfg.Records = true
 	return reduce.Subject{Run: func(plan faults.Plan, _ run.Options) (*run.Result, error) {
@@ -85,7 +86,7 @@ func replaying(cfg simtest.Config, build func(*sim.World)) reduce.Subject {
 // explain analyzes a failed run as it is, with no reruns but those that test its faults.
 func explain(t *testing.T, cfg simtest.Config, build func(*sim.World), failed *simtest.Outcome) (*causes.Explanation, string) {
 	t.Helper()
-	f, err := triage.Analyze(replaying(cfg, build), failed.Plan, triage.Options{Property: failed.Findings[0].Property, Explain: true, ExplainBudget: 1})
+	f, err := reporttest.Analyze(replaying(cfg, build), failed.Plan, analysis.Options{Property: failed.Findings[0].Property, Explain: true, Budget: analysis.Budget{Later: 1}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -130,8 +131,8 @@ func TestUntestedFaultsOfGuestsAreMarkedOrCounted(t *testing.T) {
 	}
 	cfg, build := config(), pair("well", "first")
 	failed := replay(t, cfg, build, plan...)
-	stopped := reduce.Options{Stop: func() bool { return true }}
-	f, err := triage.Analyze(replaying(cfg, build), failed.Plan, triage.Options{Property: failed.Findings[0].Property, Explain: true, Search: stopped})
+	stopped := analysis.Budget{Stop: func() string { return "it is late" }}
+	f, err := reporttest.Analyze(replaying(cfg, build), failed.Plan, analysis.Options{Property: failed.Findings[0].Property, Explain: true, Budget: stopped})
 	if err != nil {
 		t.Fatal(err)
 	}

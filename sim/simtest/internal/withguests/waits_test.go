@@ -19,7 +19,6 @@ import (
 	"distsim/internal/explain/causes"
 	"distsim/internal/report/analysis"
 	"distsim/internal/report/shrunk"
-	"distsim/internal/report/triage"
 	"distsim/internal/run"
 	"distsim/internal/shrink/reduce"
 	"distsim/sim"
@@ -229,12 +228,7 @@ func TestWaitsNameAServerThatListensOnlyOnLocalhost(t *testing.T) {
 }
 
 func TestShrinkingSaysWhetherAStallHasBecomeAnother(t *testing.T) {
-	never := func() bool { return false }
-	search := reduce.Options{Stop: never}
-	o := analysis.Options{
-		Options: triage.Options{Property: "audit", Search: search}, Stop: never,
-		AroundSearch: func(run analysis.Search) (*triage.Failure, error) { return run(search) },
-	}
+	o := analysis.Options{Property: "audit"}
 	system := func(worker string) *run.System { return stuckSystem(nil, broker.Node(""), consumer.Node(worker)) }
 	second := brokerIsKilled
 	second.At += sim.Time(1100 * time.Millisecond)

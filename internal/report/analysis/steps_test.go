@@ -1,4 +1,4 @@
-package triage_test
+package analysis_test
 
 import (
 	"errors"
@@ -8,8 +8,9 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/dev/reporttest"
+	"distsim/internal/report/analysis"
 	"distsim/internal/report/certify"
-	"distsim/internal/report/triage"
 	"distsim/internal/run"
 	"distsim/internal/shrink"
 	"distsim/internal/shrink/reduce"
@@ -54,7 +55,7 @@ func (s strict) System(given []faults.Param) (*run.System, []faults.Param, error
 
 // TestFailingScenario is the go test that TestSweepSimctlAndGoTestShrinkAlike in cmd/simctl/cli runs.
 func TestFailingScenario(t *testing.T) {
-	name := os.Getenv("TRIAGE_SCENARIO")
+	name := os.Getenv("FAILING_SCENARIO")
 	if name == "" {
 		t.Skip("run by another test")
 	}
@@ -63,7 +64,7 @@ func TestFailingScenario(t *testing.T) {
 
 func TestRunShrinksExplainsAndCertifies(t *testing.T) {
 	s, failed, property := failing(t, "even-cluster")
-	f, err := triage.Run(s, failed, triage.Options{Property: property, Explain: true, Certify: true})
+	f, err := analysis.Run(s, failed, analysis.Options{Property: property, Explain: true, Certify: true, Shrink: analysis.FewFaults})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -73,7 +74,7 @@ func TestRunShrinksExplainsAndCertifies(t *testing.T) {
 	if p := f.Page("even-cluster"); p.Why == "" || !strings.HasPrefix(p.Title, "even-cluster, seed ") || len(p.Result.Trace.Records()) == 0 {
 		t.Errorf("the report %q lacks its name, its records or its explanation %q", p.Title, p.Why)
 	}
-	c, err := triage.CheckFix(s, f.Plan, property, certify.Options{})
+	c, err := certify.Check(s, f.Plan, property, certify.Options{})
 	if err != nil || c.Verdict != certify.There || c.Before.Broken == 0 {
 		t.Errorf("the unchanged system: got %+v, %v; want the bug still there, and a baseline", c, err)
 	}
@@ -86,7 +87,7 @@ func TestAnalyzeListsThePropertyFirst(t *testing.T) {
 		t.Fatalf("the run violates %v, want two properties", violated)
 	}
 	for _, p := range violated {
-		f, err := triage.Analyze(s, failed.Plan, triage.Options{Property: p.Name})
+		f, err := reporttest.Analyze(s, failed.Plan, analysis.Options{Property: p.Name})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -98,11 +99,11 @@ func TestAnalyzeListsThePropertyFirst(t *testing.T) {
 
 func TestPropertyThatHolds(t *testing.T) {
 	s, failed, _ := failing(t, "split-brain")
-	o := triage.Options{Property: "panic", Explain: true}
-	if _, err := triage.Run(s, failed, o); !errors.Is(err, shrink.ErrHolds) {
+	o := analysis.Options{Property: "panic", Shrink: analysis.FewFaults, Explain: true}
+	if _, err := analysis.Run(s, failed, o); !errors.Is(err, shrink.ErrHolds) {
 		t.Errorf("Run: got %v, want %v", err, shrink.ErrHolds)
 	}
-	if f, err := triage.Analyze(s, failed.Plan, o); err == nil || f == nil || f.Why != nil {
+	if f, err := reporttest.Analyze(s, failed.Plan, o); err == nil || f == nil || f.Why != nil {
 		t.Errorf("Analyze: got %v, %v; want the run without an explanation, and an error", f, err)
 	}
 }
@@ -126,7 +127,7 @@ func TestRareFailureGetsFutures(t *testing.T) {
 		if err != nil || reduce.Broken(r, nil) == "" {
 			continue
 		}
-		f, err := triage.Analyze(reduce.Subject{Run: system.Run}, r.Plan, triage.Options{Property: "panic", Certify: true})
+		f, err := reporttest.Analyze(reduce.Subject{Run: system.Run}, r.Plan, analysis.Options{Property: "panic", Certify: true})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -168,7 +169,7 @@ func TestShrinkingDrawsAsAHuntForSystemsWithSizes(t *testing.T) {
 			thorough = thorough || o.Thorough
 			return s.Run(plan, o)
 		}}
-		if _, err := triage.Run(watched, failed, triage.Options{Property: property}); err != nil || thorough != (sizes != nil) {
+		if _, err := analysis.Run(watched, failed, analysis.Options{Property: property, Shrink: analysis.FewFaults}); err != nil || thorough != (sizes != nil) {
 			t.Errorf("with sizes %t: thorough %t, %v", sizes != nil, thorough, err)
 		}
 	}

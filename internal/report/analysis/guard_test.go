@@ -3,12 +3,12 @@ package analysis
 import (
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
 	"distsim/faults"
-	"distsim/internal/explain/causes"
-	"distsim/internal/report/triage"
+	"distsim/internal/resources/overrun"
 	"distsim/internal/run"
 	"distsim/internal/shrink/reduce"
 	"distsim/scenarios"
@@ -23,14 +23,7 @@ func TestAnOverrunKeepsTheFailureAndSaysWhy(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	never := func() bool { return false }
-	bounds := reduce.Options{Stop: never}
-	r, err := Run(s.Subject(), failed.Result, Options{
-		Options:       triage.Options{Property: reduce.Broken(failed.Result, nil), Search: bounds, Explain: true},
-		Stop:          never,
-		AroundSearch:  func(search Search) (*triage.Failure, error) { return search(bounds) },
-		AroundRanking: func(rank Rank) *causes.Unusual { return rank() },
-	})
+	r, err := Run(s.Subject(), failed.Result, Options{Property: reduce.Broken(failed.Result, nil), Explain: true, Budget: Budget{Guarded: true}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -44,7 +37,7 @@ func TestAnOverrunKeepsTheFailureAndSaysWhy(t *testing.T) {
 }
 
 func TestASearchOfSchedulesEarnsTheTimeForItsRecords(t *testing.T) {
-	s := begin(&run.Result{}, -time.Hour)
+	s := guard{overrun.Start(-time.Hour, true), new(atomic.Bool)}
 	stop := s.stop(func() bool { return false })
 	subject := s.subject(reduce.Subject{Run: func(faults.Plan, run.Options) (*run.Result, error) {
 		if stop() {
@@ -55,7 +48,7 @@ func TestASearchOfSchedulesEarnsTheTimeForItsRecords(t *testing.T) {
 		return r, nil
 	}})
 	if _, err := subject.Run(faults.Plan{}, run.Options{Shortcuts: run.Shortcuts{Minimize: &run.Minimize{}}}); err != nil || stop() {
-		t.Errorf("got %v and the reason %q, want the search to go on", err, s.guard.Reason())
+		t.Errorf("got %v and the reason %q, want the search to go on", err, s.reason())
 	}
 }
 
@@ -69,14 +62,10 @@ func TestTimeEndsASearch(t *testing.T) {
 			t.Fatalf("no seed up to %d fails with many faults: %v", seed, err)
 		}
 	}
-	never := func() bool { return false }
-	bounds := reduce.Options{Stop: never}
 	for used, ends := range map[time.Duration]bool{4 * time.Second: false, 5 * time.Second: true} {
 		r, err := Run(s.Subject(), failed.Result, Options{
-			Options: triage.Options{Property: reduce.Broken(failed.Result, nil), Search: bounds, Explain: true, TextOnly: true},
-			Time:    TimeLimit{All: 10 * time.Second, Used: func() time.Duration { return used }}, Stop: never,
-			AroundSearch:  func(search Search) (*triage.Failure, error) { return search(bounds) },
-			AroundRanking: func(rank Rank) *causes.Unusual { return rank() },
+			Property: reduce.Broken(failed.Result, nil), Explain: true, TextOnly: true,
+			Budget: Budget{Time: TimeLimit{All: 10 * time.Second, Used: func() time.Duration { return used }}},
 		})
 		if err != nil {
 			t.Fatal(err)

@@ -6,6 +6,51 @@ import (
 	"time"
 )
 
+// A Budget bounds a whole analysis. The zero Budget has the default work for each step, and no clock.
+type Budget struct {
+	Search uint64 // the records of all runs of a search; 0: see shrink.DefaultBudget
+	Later  uint64 // likewise for each later step; 0: a few million, by the cost of the run
+
+	Time TimeLimit
+
+	// Guarded also ends a step whose runs take far more time or memory than their records say.
+	Guarded bool
+
+	Stop Stop
+}
+
+// A Stop says why the running step must end, or returns "". A nil Stop never ends one.
+type Stop func() (why string)
+
+func (s Stop) now() bool { return s != nil && s() != "" }
+
+// until is the budget's Stop for a step that also ends when its share of the time is over.
+func (b Budget) until(over func() bool) Stop {
+	return func() string {
+		switch {
+		case over():
+			return fmt.Sprintf("the report has a time limit of %v", b.Time.All)
+		case b.Stop != nil:
+			return b.Stop()
+		}
+		return ""
+	}
+}
+
+// forExplaining ends the explanation when the time is over, but not before it has had its own share.
+func (b Budget) forExplaining() Stop {
+	allOver, ownOver := b.Time.over(), b.Time.after(max(b.Time.share(forExplaining), time.Second))
+	return b.until(func() bool { return ownOver() && allOver() })
+}
+
+func (b Budget) forRanking() Stop { return b.until(b.Time.over()) }
+
+// forBaseline ends the baseline after its own share, however much time is left.
+func (b Budget) forBaseline() Stop {
+	allOver, ownOver := b.Time.over(), b.Time.after(b.Time.left(forBaseline))
+	return b.until(func() bool { return allOver() || ownOver() })
+}
+
 // A TimeLimit is the CPU time from a failure to its report. It ends steps early, and changes the order of no search.
 // The zero TimeLimit is none.
 type TimeLimit struct {
@@ -26,6 +71,9 @@ const (
 func (l TimeLimit) until(end time.Duration) func() bool {
 	return func() bool { return l.All > 0 && l.Used() >= end }
 }
+
+// over reports whether only the time for the page is left.
+func (l TimeLimit) over() func() bool { return l.until(l.share(lastEnd)) }
 
 // share is a percentage of the time.
 func (l TimeLimit) share(percent time.Duration) time.Duration { return l.All * percent / 100 }
@@ -60,21 +108,4 @@ func (l TimeLimit) spent(of time.Duration) func() uint64 {
 func (l TimeLimit) after(d time.Duration) func() bool {
 	spent := l.spent(d)
 	return func() bool { return spent() >= 100 }
-}
-
-// until returns options whose steps also end when their time is over.
-func (o Options) until(over func() bool) Options {
-	x := o
-	because := func(own func() string) func() string {
-		return func() string {
-			if over() {
-				return fmt.Sprintf("the report has a time limit of %v", o.Time.All)
-			}
-			return reason(own)
-		}
-	}
-	x.Stop = func() bool { return o.Stop() || over() }
-	x.Search.Stop = func() bool { return o.Search.Stop() || over() }
-	x.SearchStopped, x.LaterStopped = because(o.SearchStopped), because(o.LaterStopped)
-	return x
 }

@@ -16,15 +16,15 @@ import (
 // scenario, from a failing go test, and from that test through --test.
 func TestSweepSimctlAndGoTestShrinkAlike(t *testing.T) {
 	sweep.Only(t)
-	const pkg, test, scenario = "distsim/internal/report/triage", "TestFailingScenario", "even-cluster"
-	binary := filepath.Join(builds, "triage.test") // as linkOnce names it
+	const pkg, test, scenario = "distsim/internal/report/analysis", "TestFailingScenario", "even-cluster"
+	binary := filepath.Join(builds, "analysis.test") // as linkOnce names it
 	if runtime.GOOS == "windows" {
 		binary += ".exe"
 	}
 	if out, err := exec.Command("go", "test", "-c", "-vet=off", "-ldflags=-s", "-o", binary, pkg).CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
-	dir, env := t.TempDir(), []string{"TRIAGE_SCENARIO=" + scenario}
+	dir, env := t.TempDir(), []string{"FAILING_SCENARIO=" + scenario}
 	shrunk := func(subject ...string) string {
 		in, file := inModule(t, ""), filepath.Join(dir, "small.yaml")
 		in.env = append(in.env, env...)
