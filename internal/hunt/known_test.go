@@ -19,7 +19,7 @@ func TestAPassWithKnownCausesMeetsTheOtherConditions(t *testing.T) {
 		{"all seeds end early", 5, 3, EndedEarly},
 	} {
 		coverage := run.Coverage{Runs: 3, Operations: 9, NeedsSuccess: true, Outcomes: &run.Outcomes{OK: c.succeeded, Unknown: 9 - c.succeeded}}
-		s := Sweep{Ran: 3, Known: true, Checker: true, Final: true, Coverage: coverage, Totals: &Totals{EndedEarly: c.early}}
+		s := Sweep{Ran: 3, Known: true, Checker: true, Final: true, Coverage: coverage, Test: &Totals{EndedEarly: c.early}}
 		if got := s.Verdict(); got != c.want {
 			t.Errorf("%s: got the reason %d, want %d", c.name, got, c.want)
 		}

@@ -35,7 +35,7 @@ type Test interface {
 	// Traits says how it is hunted.
 	Traits() Traits
 
-	// Summarize fills in NotTested and Summary of the totals.
+	// Summarize adds to the totals of a sweep what only the test knows: their Facts and NotTested.
 	Summarize(*Sweep)
 
 	// Report describes a run with its records as go test does without shrinking, but for the raw trace. It is the rerun of a plan

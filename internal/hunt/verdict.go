@@ -2,21 +2,15 @@ package hunt
 
 import (
 	"slices"
-	"time"
 
 	"distsim/internal/doubt"
-	"distsim/internal/run"
 )
 
 // A Sweep is what the runs of a hunt have shown, as far as its verdict and its summary depend on that.
 type Sweep struct {
-	Ran       uint64
-	Coverage  run.Coverage
-	Events    uint64
-	Simulated time.Duration
-	Totals    *Totals // nil unless it is a test
-	Plans     []SavedPlan
-	Tallies   Known // nil in a report that was read from JSON
+	Tally
+	Plans   []SavedPlan
+	Tallies Known // nil in a report that was read from JSON
 
 	Failed   bool // some seed has a violation that is neither expected nor known
 	Slow     bool // each of those only says that a step has reached its limit of time
@@ -106,8 +100,8 @@ func (s *Sweep) Verdict() Reason { return s.Reasons()[0] }
 // Reasons lists all that apply, in their order.
 func (s *Sweep) Reasons() (all []Reason) {
 	var totals Totals
-	if s.Totals != nil {
-		totals = *s.Totals
+	if s.Test != nil {
+		totals = *s.Test
 	}
 	doubts := s.Doubts()
 	violated, overTime := s.Failed && !s.Slow, s.Failed && s.Slow || slices.ContainsFunc(s.Plans, SavedPlan.OverTime)

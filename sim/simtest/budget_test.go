@@ -128,7 +128,7 @@ func TestBudgetChangesNoRun(t *testing.T) {
 		r := newRunner(t, cfg, func(_ testing.TB, w *sim.World) { build(w) })
 		r.meter, r.order.cpuTime = ticking(cpu, cpu), 40*time.Second
 		r.test(t)
-		contains(t, r.seen.StoppedBy, "the budget of 40s")
+		contains(t, r.seen.stoppedBy, "the budget of 40s")
 		return all
 	}
 	few, more := hashes(10*time.Second), hashes(5*time.Second)

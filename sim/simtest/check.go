@@ -198,15 +198,15 @@ func (h *search) isOver(t *testing.T) bool {
 }
 
 // fewChecks is the note of a test that has passed with no more than rapid's default number of checks.
-func (r *runner) fewChecks() string {
-	plans := r.seen.coverage.Runs // as in the verdict; a check may have several
+func (r *runner) fewChecks() []string {
+	plans := r.seen.Coverage.Runs // as in the verdict; a check may have several
 	if !r.hunt.Drawn || r.outlastsRapid() || plans == 0 || rapidFlag[int]("checks") > rapidChecks {
-		return ""
+		return nil
 	}
-	return labelledLines("note", []string{
+	return []string{
 		fmt.Sprintf("%s prove little: they usually miss a bug that fails 1 plan in %d", count(plans, "plan"), 3*plans),
 		fmt.Sprintf("to run more, add -rapid.checks=%d or set RAPID_CHECKS=%[1]d", standardSeeds),
-	})
+	}
 }
 
 // shrinkBudget is that of SIM_SHRINK, or else -rapid.shrinktime if that differs from its default.

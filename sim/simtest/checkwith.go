@@ -132,7 +132,7 @@ func (h *inputSearch) smaller(t T, text string) *failure {
 		return h.underSeeds(t, text, seedsPerScale)
 	case now.nodes != before.nodes && !h.searched[now.nodes]:
 		h.searched[now.nodes] = true
-		return h.underSeeds(t, text, max(seedsPerSize, h.seen.coverage.Runs))
+		return h.underSeeds(t, text, max(seedsPerSize, h.seen.Coverage.Runs))
 	case now.operations < before.operations:
 		return h.underSeeds(t, text, seedsPerInput)
 	}

@@ -12,7 +12,7 @@ func TestSweepCountsItsOwnViolations(t *testing.T) {
 	r := newRunner(t, calm(), func(_ testing.TB, w *sim.World) { serve(durable)(t, w) })
 	r.try(t, attempt{job: hunt.Job{Kind: hunt.Saved}, plan: seedPlan(1)})
 	r.try(t, attempt{job: hunt.Job{Kind: hunt.Seeds}, plan: seedPlan(1)})
-	if runs := r.seen.coverage.Runs; runs != 1 {
+	if runs := r.seen.Coverage.Runs; runs != 1 {
 		t.Errorf("a saved plan and a seed count as %d runs, want 1", runs)
 	}
 }

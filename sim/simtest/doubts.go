@@ -20,7 +20,7 @@ func (r *runner) sweep(sums *hunt.Sweep) *hunt.Sweep {
 	sweep.Coverage.Accepted = sweep.Coverage.Accepted.With(r.cfg.accepted...) // also without any run
 	switch {
 	case r.order.isReplay():
-	case r.seen.coverage.Runs > 0:
+	case r.seen.Coverage.Runs > 0:
 		sweep.More = r.unusedChoices()
 	case r.seen.skipped > 0:
 		sweep.More.Add(doubt.New(doubt.SkippedRuns, "to skip the whole test, call t.Skip before simtest", "the test has skipped every run, so nothing was checked"))
@@ -31,14 +31,14 @@ func (r *runner) sweep(sums *hunt.Sweep) *hunt.Sweep {
 // isReplay reports whether the environment asks for one seed, or for no faults.
 func (o order) isReplay() bool { return o.chosen && o.from == o.to || o.noFaults }
 
-func (r *runner) isWrong() bool { return r.hunt.Mistakes(&r.seen.coverage).Standing != nil }
+func (r *runner) isWrong() bool { return r.hunt.Mistakes(&r.seen.Coverage).Standing != nil }
 
 // isHopeless reports whether nothing has succeeded in a test whose operations all give one error even without faults.
 func (r *runner) isHopeless() bool {
 	if r.order.chosen || !r.cfg.hopeless() {
 		return false
 	}
-	_, vacuous := r.seen.coverage.Vacuous()
+	_, vacuous := r.seen.Coverage.Vacuous()
 	return vacuous
 }
 
@@ -60,7 +60,7 @@ func (r *runner) decide(t *testing.T, sweep *hunt.Sweep) {
 		t.Helper()
 		more := true
 		for i := uint64(0); more && i < sweep.SampleSize() && s.seed(t, hunt.Job{Kind: hunt.Seeds}, 1+i*stride); i++ {
-			sweep.Proven, more = s.sweep(s.seen.sweep(r.cfg.Judge)).Confirms(open)
+			sweep.Proven, more = s.sweep(s.seen.sweep(r.cfg)).Confirms(open)
 		}
 	})
 	sweep.Failed, sweep.Slow = !passed, s.hunt.IsSlow()

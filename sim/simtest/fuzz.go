@@ -105,7 +105,7 @@ func (f *finds) tryFuzzed(t *testing.T, plan faults.Plan) {
 		})
 		t.FailNow()
 	}
-	if v := f.hunt.Mistakes(&f.seen.coverage); v.Standing != nil {
+	if v := f.hunt.Mistakes(&f.seen.Coverage); v.Standing != nil {
 		errorf(t, "simtest: %s", strings.Join(v.Explain(1, doubt.InGo), "\n"))
 		t.FailNow()
 	}

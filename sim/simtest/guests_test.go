@@ -76,7 +76,7 @@ func TestAnotherGuestIsAnotherBuild(t *testing.T) {
 func TestSummaryListsUnsupportedCalls(t *testing.T) {
 	var s sightings
 	s.enter(Try(Config{}, 1, withGuest("a")))
-	contains(t, fmt.Sprint(s.coverage.Raised()), "not simulated, and failed: ptrace")
+	contains(t, fmt.Sprint(s.Coverage.Raised()), "not simulated, and failed: ptrace")
 }
 
 func TestUnsupportedGuestSkipsTheTest(t *testing.T) {

@@ -83,16 +83,16 @@ func (s *settingsSeen) enter(r *run.Result) {
 	}
 }
 
-// settingsOfOthers are the lines of a summary about the settings that only other kinds of tests use.
-func (r *runner) settingsOfOthers() string {
+// settingsOfOthers are the notes of a summary about the settings that only other kinds of tests use.
+func (r *runner) settingsOfOthers() []string {
 	c, notes := r.cfg, slices.Clone(r.notes)
 	if c.Parallel && !r.parallel {
 		notes = append(notes, "Config.Parallel has no effect on these runs, since only simtest.Run runs seeds in parallel")
 	}
-	if r.hunt.Drawn && !r.outlastsRapid() && !c.hasDefaultBudget && c.Seeds > max(r.seen.coverage.Runs, rapidChecks, rapidFlag[int]("checks")) {
+	if r.hunt.Drawn && !r.outlastsRapid() && !c.hasDefaultBudget && c.Seeds > max(r.seen.Coverage.Runs, rapidChecks, rapidFlag[int]("checks")) {
 		notes = append(notes, noEffect("Seeds", fmt.Sprintf("rapid decides the number of checks; add -rapid.checks=%d", c.Seeds)))
 	}
-	return labelledLines("note", notes)
+	return notes
 }
 
 // unusedChoices are the doubts about the listed values and the actions that no run had.

@@ -81,7 +81,7 @@ func TestRunsThatNeverServeAgainAreCounted(t *testing.T) {
 		0: "simulated",
 		9: "outages     9 of 100 runs never served again after a fault\n",
 	} {
-		s := sightings{coverage: run.Coverage{Runs: 100, NeverServedAgain: n}}
+		s := sightings{Ran: 100, Coverage: run.Coverage{Runs: 100, NeverServedAgain: n}}
 		got := s.covered(Standard().complete())
 		if !strings.Contains(got, want) || n == 0 && strings.Contains(got, "served") {
 			t.Errorf("%d such runs: the summary is\n%swant %q", n, got, want)

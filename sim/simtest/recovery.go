@@ -68,13 +68,13 @@ func (c resolved) checksOf(scale timescale.Scale, plan faults.Plan, build func(w
 }
 
 // recoveryLimits says what the checks compare with, and what they cannot see.
-func (c resolved) recoveryLimits() string {
+func (c resolved) recoveryLimits() []string {
 	b := c.learned()
 	if b == nil || b.Unfit != "" {
-		return ""
+		return nil
 	}
 	if b.End == 0 {
-		return labelledLines("baseline", []string{"background work and health checks were not compared, as the baseline is incomplete: without faults, " + b.Ended})
+		return []string{"background work and health checks were not compared, as the baseline is incomplete: without faults, " + b.Ended}
 	}
 	lines := []string{
 		b.String(),
@@ -89,12 +89,12 @@ func (c resolved) recoveryLimits() string {
 	}
 	if b.Spins {
 		const text = "while their back ends are down, servers work without a pause, as in a retry loop without backoff; so outages are shortened to "
-		return labelledLines("baseline", append(lines, text+b.Outage.String()))
+		return append(lines, text+b.Outage.String())
 	}
 	if b.Outage < c.longestOutage() && b.Outage < recovery.LongOutage {
 		lines = append(lines, fmt.Sprintf("long outages are shortened to %v, since waiting is expensive here", b.Outage))
 	}
-	return labelledLines("baseline", lines)
+	return lines
 }
 
 // unmeasuredPool says why the property capacity is not checked.
@@ -138,8 +138,8 @@ func (c resolved) unrecovered() (lines []string) {
 
 // keepDamage saves the plans that show damage. Those go to the user's cache, as a test that accepts it must leave its package as it is.
 func (r *runner) keepDamage(t testing.TB) {
-	for i := range r.seen.coverage.Damage {
-		x := &r.seen.coverage.Damage[i]
+	for i := range r.seen.Coverage.Damage {
+		x := &r.seen.Coverage.Damage[i]
 		if x.Plan == nil {
 			continue
 		}

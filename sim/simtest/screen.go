@@ -34,10 +34,10 @@ func (r *runner) fitScreen(o *Outcome, a attempt, footer string) {
 func (r *runner) totals() string {
 	r.seen.mu.Lock()
 	defer r.seen.mu.Unlock()
-	if r.seen.coverage.Runs == 0 {
+	if r.seen.Coverage.Runs == 0 {
 		return ""
 	}
-	return "\nTotals of the search, after " + count(r.seen.coverage.Runs, "run") + ":\n" + r.seen.covered(r.cfg)
+	return "\nTotals of the search, after " + count(r.seen.Coverage.Runs, "run") + ":\n" + r.seen.covered(r.cfg)
 }
 
 // shortened fits an outline and its hints into so many lines, if it can. It cuts off the ends of the hints, then leaves

@@ -9,7 +9,6 @@ import (
 	"distsim/internal/advice"
 	"distsim/internal/guests"
 	"distsim/internal/hunt"
-	"distsim/internal/report/cause"
 )
 
 const progressEvery = 15 * time.Second // of wall time
@@ -42,7 +41,7 @@ func (r *runner) runs() (text string) {
 	o, ran := r.order, r.started.Load()-uint64(r.seen.skipped)
 	switch {
 	case r.hunt.Drawn:
-		return count(r.seen.coverage.Runs, "plan")
+		return count(r.seen.Coverage.Runs, "plan")
 	case ran == 0 && len(r.hunt.Tried) > 0:
 		return count(len(r.hunt.Tried), "saved plan")
 	case ran < 1+o.index(r.last):
@@ -73,8 +72,8 @@ func (r *runner) sum(t *testing.T) {
 	}
 	r.noteEnding(t)
 	r.keepDamage(t)
-	r.hunt.AddDoubts(&r.seen.coverage)
-	sweep := r.sweep(r.seen.sweep(r.cfg.Judge))
+	r.hunt.AddDoubts(&r.seen.Coverage)
+	sweep := r.sweep(r.seen.sweep(r.cfg))
 	sweep.Unseen = len(r.seen.declared) > 0 && len(r.seen.seen) == 0 && offered > 1 && !r.sample && !r.isWrong() && !sweep.TooSlow
 	sweep.Replay = !o.noFaults && !r.hunt.Drawn && (o.chosen && offered == 1 || started < offered)
 	sweep.Replay = sweep.Replay || sweep.TooSlow || o.noFaults && r.cfg.input != nil // too few runs for doubts of coverage
@@ -90,27 +89,22 @@ func (r *runner) sum(t *testing.T) {
 	if x := r.seen.row; x != nil && sweep.Verdict().Exit() != 0 {
 		x.verdict = sweep.Verdict().Word()
 	}
-	summary := indentedLines(sweep.Doubts().Lines(r.seen.coverage.Runs))
-	if !sweep.Failed || !r.brief.Load() {
-		summary = r.seen.covered(r.cfg) + summary
+	say(t, fmt.Sprintf("simtest: %s: %s\n%s", r.site.test, r.verdict(t.Failed(), sweep.Verdict(), offered), r.summary(t, sweep, offered)))
+}
+
+// summary is the text below the verdict.
+func (r *runner) summary(t testing.TB, sweep *hunt.Sweep, offered uint64) string {
+	s := sweep.Summary()
+	s.Brief, s.Verbose = sweep.Failed && r.brief.Load(), testing.Verbose()
+	if !t.Failed() && r.started.Load() > 0 {
+		s.NotTested = r.gaps(t, offered > 1)
+		s.Notes = append(r.settingsOfOthers(), r.fewChecks()...)
 	}
-	if sweep.Undecided.Count > 0 {
-		summary += labelledLines("undecided", []string{sweep.Undecided.Describe(sweep.Ran)})
-	}
-	if !t.Failed() && started > 0 {
-		summary += r.settingsOfOthers() + r.gaps(t, offered > 1) + r.fewChecks()
-	}
-	lines := cause.Summary(sweep.Tallies, started-uint64(r.seen.skipped))
-	if testing.Verbose() {
-		lines = append(lines, r.seen.coverage.Attempts.Lines()...)
-	}
-	for _, line := range lines {
-		summary += "  " + line + "\n"
-	}
+	text := indentedLines(s.Lines())
 	if testing.Verbose() && guests.Linked && r.discards.Count() > 0 {
-		summary += r.discards.String() + "\n"
+		text += r.discards.String() + "\n"
 	}
-	say(t, fmt.Sprintf("simtest: %s: %s\n%s", r.site.test, r.verdict(t.Failed(), sweep.Verdict(), offered), summary))
+	return text
 }
 
 // verdict is the first line of the summary.
@@ -119,8 +113,8 @@ func (r *runner) verdict(failed bool, why hunt.Reason, offered uint64) string {
 	if failed {
 		text = why.Word() + " (see above) after " + r.runs()
 	}
-	if r.seen.StoppedBy != "" {
-		text += " (" + r.seen.StoppedBy + ")"
+	if r.seen.stoppedBy != "" {
+		text += " (" + r.seen.stoppedBy + ")"
 	}
 	if r.started.Load() < offered && !failed {
 		text += " (go test selected no other run)"
@@ -138,16 +132,16 @@ func (r *runner) noteEnding(t testing.TB) {
 	why, limits := r.hunt.Ending, r.hunt.Limits
 	switch {
 	case why == hunt.BudgetSpent && !limits.CPU.Default:
-		r.seen.StoppedBy = r.hunt.StoppedBy()
+		r.seen.stoppedBy = r.hunt.StoppedBy()
 	case why == hunt.BudgetSpent:
-		r.seen.StoppedBy = r.hunt.StoppedBy() + advice.RunMoreSeeds.After("; ", r.cfg.audience)
+		r.seen.stoppedBy = r.hunt.StoppedBy() + advice.RunMoreSeeds.After("; ", r.cfg.audience)
 	case r.hunt.TooSlow():
 		errorf(t, "simtest: the test is too slow to finish before go test's timeout on this machine; raise -timeout, or %s", r.fewerRuns())
 	case why == hunt.DeadlineNear:
-		r.seen.StoppedBy = "stopped in time for go test's -timeout"
+		r.seen.stoppedBy = "stopped in time for go test's -timeout"
 	}
-	for i := range r.seen.coverage.Demands {
-		if d := &r.seen.coverage.Demands[i]; why == hunt.BudgetSpent && limits.CPU.Default && d.Enough == standardSeeds {
+	for i := range r.seen.Coverage.Demands {
+		if d := &r.seen.Coverage.Demands[i]; why == hunt.BudgetSpent && limits.CPU.Default && d.Enough == standardSeeds {
 			d.Enough = d.Runs
 		}
 	}

@@ -62,7 +62,7 @@ func TestSummaryListsOnlyWhatWasChecked(t *testing.T) {
 				}))
 			}
 			contains(t, s.covered(c.cfg.complete()), "checked     "+c.checked)
-			if got := strings.Join(s.untested(resolved{}), "\n"); !strings.Contains(got, c.missing) || c.missing == "" && got != "" {
+			if got := strings.Join(resolved{}.unexercised(&s.Tally), "\n"); !strings.Contains(got, c.missing) || c.missing == "" && got != "" {
 				t.Errorf("not tested: got %q, want %q", got, c.missing)
 			}
 		})

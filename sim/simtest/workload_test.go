@@ -41,8 +41,8 @@ func TestAPassNamesAWeakWorkload(t *testing.T) {
 		for seed := range uint64(10) {
 			h.run(t, seedPlan(1+seed))
 		}
-		const noFaults = "  not tested  any fault, since Config.Faults lists none; start from simtest.Standard()\n"
-		if got := strings.TrimPrefix(h.gaps(t, true), noFaults); !strings.Contains(got, c.want) || c.want == "" && got != "" {
+		const noFaults = "any fault, since Config.Faults lists none; start from simtest.Standard()\n"
+		if got := strings.TrimPrefix(strings.Join(h.gaps(t, true), "\n")+"\n", noFaults); !strings.Contains(got, c.want) || c.want == "" && got != "" {
 			t.Errorf("got %q, want %q", got, c.want)
 		}
 	}

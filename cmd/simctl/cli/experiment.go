@@ -133,7 +133,7 @@ func thresholdWords(r *engine.VaryReport) string {
 
 // rowVerdict is the verdict on the runs of one row, with the reason if it is unexpected.
 func rowVerdict(rep *engine.HuntReport) string {
-	v := huntVerdict(rep, rep.Internals().Sweep().Verdict())
+	v := huntVerdict(rep, rep.Sweep().Verdict())
 	if v.exit == exitOK || rep.Interrupted {
 		return v.word()
 	}
@@ -144,7 +144,7 @@ func rowVerdict(rep *engine.HuntReport) string {
 func experimentVerdict(r *engine.VaryReport) verdict {
 	var worst verdict
 	for _, row := range r.Rows {
-		v := huntVerdict(row.Hunt, row.Hunt.Internals().Sweep().Verdict())
+		v := huntVerdict(row.Hunt, row.Hunt.Sweep().Verdict())
 		if slices.Index(gravestFirst, v.exit) < slices.Index(gravestFirst, worst.exit) || worst.exit == exitOK && v.expected {
 			worst = v
 		}

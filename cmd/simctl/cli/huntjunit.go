@@ -24,21 +24,23 @@ func (a *app) writeJUnit(s *subject.Subject, rep *engine.HuntReport, v verdict, 
 	if f.junit == nil {
 		return nil
 	}
-	t = cmp.Or(t, &testReport{lines: coverageLines(rep)})
+	t = cmp.Or(t, &testReport{})
+	summary := a.huntSummary(rep, f)
+	summary.Own = nil // the parameters of a Maelstrom test include its variables, and CI services publish this file
 	whole := gotest.Result{Name: "seeds", Action: gotest.Pass, Message: v.headline(), Elapsed: time.Duration(rep.WallNS)}
-	whole.Output = escape.Text(whole.Message + "\n" + strings.Join(slices.Concat(standingDoubts(rep), t.lines), "\n") + "\n" + t.logs)
+	whole.Output = escape.Text(whole.Message + "\n" + strings.Join(slices.Concat(standingDoubts(rep), summary.Lines()), "\n") + "\n" + t.logs)
 	if v.exit != exitOK {
 		whole.Action, whole.IsError = gotest.Fail, v.exit == exitBadInput
 	}
 	suite := gotest.Result{Name: s.Label, Action: whole.Action, Elapsed: whole.Elapsed, Tests: []gotest.Result{whole}}
 	addCause := func(name string, x *engine.Failure) {
-		summary := t.summaries[x]
+		text := t.summaries[x]
 		if rep.Test == nil && !a.interrupted() {
-			summary = outlineOf(s, x.Plan, x.Property, outline.Width)
+			text = outlineOf(s, x.Plan, x.Property, outline.Width)
 		}
-		summary = cmp.Or(summary, "seed "+failureLine(*x)+"\n") // GitLab shows only the text, and not the message
+		text = cmp.Or(text, "seed "+failureLine(*x)+"\n") // GitLab shows only the text, and not the message
 		suite.Tests = append(suite.Tests, gotest.Result{Name: caseName(suite.Tests, name, x), Action: gotest.Fail, Message: "seed " + failureLine(*x),
-			IsError: hanglimit.Reached(x.Property, x.Detail), Output: escape.Text(summary + strings.Join(a.nextSteps(rep, x), "\n"))})
+			IsError: hanglimit.Reached(x.Property, x.Detail), Output: escape.Text(text + strings.Join(a.nextSteps(rep, x), "\n"))})
 	}
 	for _, c := range rep.Causes {
 		addCause(c.Name, failure.SmallestOf(rep, c))

@@ -34,7 +34,7 @@ func (f *huntFlags) readKnown() (err error) {
 
 // howToAccept are the lines that add the causes of a hunt that goes on, or has a file of known causes, to that file.
 func howToAccept(rep *engine.HuntReport, f *huntFlags) []string {
-	groups := rep.Internals().Groups()
+	groups := rep.Groups()
 	for _, p := range failedPlans(rep) {
 		groups.Of(cmp.Or(p.Narrow, p.Cause))
 	}

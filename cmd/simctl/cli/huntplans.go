@@ -81,15 +81,15 @@ func (a *app) tryPlans(ctx context.Context, plans *failure.Finds, f *huntFlags) 
 
 // plansThat are some of the saved plans of a report.
 func plansThat(rep *engine.HuntReport, are func(hunt.SavedPlan) bool) []hunt.SavedPlan {
-	return slices.DeleteFunc(slices.Clone(rep.Internals().Sweep().Plans), func(p hunt.SavedPlan) bool { return !are(p) })
+	return slices.DeleteFunc(slices.Clone(rep.Sweep().Plans), func(p hunt.SavedPlan) bool { return !are(p) })
 }
 
 func failedPlans(rep *engine.HuntReport) []hunt.SavedPlan {
 	return plansThat(rep, hunt.SavedPlan.Fails)
 }
 
-// savedPlanFacts are the lines of a summary on the saved plans.
-func savedPlanFacts(rep *engine.HuntReport) []fact {
+// savedPlanRows are the lines of a summary on the saved plans.
+func savedPlanRows(rep *engine.HuntReport) (rows hunt.Rows) {
 	var counts []string
 	for _, kind := range [][2]string{{hunt.PlanPassed, "passed"}, {hunt.PlanFailed, "failed"}, {hunt.PlanKnown, "with a known cause"}, {hunt.PlanInconclusive, "undecided"}} {
 		if n := len(plansThat(rep, func(p hunt.SavedPlan) bool { return p.Result == kind[0] })); n > 0 {
@@ -99,11 +99,11 @@ func savedPlanFacts(rep *engine.HuntReport) []fact {
 	if counts == nil {
 		return nil
 	}
-	facts := []fact{{"saved plans", strings.Join(counts, ", ")}}
+	rows.Add("saved plans", strings.Join(counts, ", "))
 	for _, p := range plansThat(rep, func(p hunt.SavedPlan) bool { return p.Lacking != "" }) {
-		facts = append(facts, fact{"not tested", fmt.Sprintf("by %s: %s", printable(p.File), printable(p.Lacking))})
+		rows.Add("not tested", fmt.Sprintf("by %s: %s", printable(p.File), printable(p.Lacking)))
 	}
-	return facts
+	return rows
 }
 
 // planFindings has a line for each saved plan that does not pass.

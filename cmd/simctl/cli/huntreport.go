@@ -7,7 +7,6 @@ import (
 
 	"distsim/cmd/simctl/internal/failure"
 	"distsim/internal/advice"
-	"distsim/internal/check/witness"
 	"distsim/internal/doubt"
 	"distsim/internal/files"
 	"distsim/internal/hunt"
@@ -30,7 +29,7 @@ func (a *app) showHunt(rep *engine.HuntReport, v verdict, test *testReport, expl
 		if explained != "" {
 			a.out.printf("\n%s", explained)
 		}
-		a.showStatistics(rep, v, coverageLines(rep), huntFacts(rep, f))
+		a.showStatistics(rep, v, a.huntSummary(rep, f))
 	}
 	if next := append(a.huntNextSteps(rep, f), howToAccept(rep, f)...); len(next) > 0 {
 		a.out.printf("\n%s\n", strings.Join(next, "\n"))
@@ -54,17 +53,28 @@ func (a *app) showStandingDoubts(rep *engine.HuntReport) {
 	}
 }
 
-// coverageLines describe what a hunt has exercised and, if it has passed, what it could not have found.
-func coverageLines(rep *engine.HuntReport) []string {
-	lines := append(rep.Coverage.Lines(), rep.Doubts.Lines(rep.Coverage.Runs)...)
-	if rep.Internals().Sweep().Verdict() < hunt.OnlyKnown || rep.Test != nil { // a test lists what was not tested
-		return lines
+// huntSummary is the summary of a hunt, with the rows that depend on its flags.
+func (a *app) huntSummary(rep *engine.HuntReport, f *huntFlags) *hunt.Summary {
+	s := rep.Sweep().Summary()
+	if hasTestAtHand(rep) {
+		s.Verbose = a.verbose
+		if rep.Exit() == exitOK && rep.Ran > 0 {
+			s.Notes = weakPass(rep, f)
+		}
 	}
-	return append(lines, witness.Labelled("not tested", rep.Coverage.Witnesses.NotTested())...)
+	if rep.BlackBox {
+		s.Own.Add("black box", "invariants ignored, no scripted faults")
+	}
+	if len(f.set) > 0 && rep.Test == nil { // those of a project may be passwords
+		s.Own.Add("parameters", f.set.String())
+	}
+	s.Own.Add("selected", selection(rep, f)...)
+	s.Own = append(s.Own, savedPlanRows(rep)...)
+	return s
 }
 
-// showStatistics prints the seeds, some lines with labels, some facts, and the known causes.
-func (a *app) showStatistics(rep *engine.HuntReport, v verdict, lines []string, facts []fact) {
+// showStatistics prints the measures, the seeds and the summary of a hunt that has run any seed.
+func (a *app) showStatistics(rep *engine.HuntReport, v verdict, s *hunt.Summary) {
 	if rep.Ran == 0 {
 		return
 	}
@@ -75,17 +85,7 @@ func (a *app) showStatistics(rep *engine.HuntReport, v verdict, lines []string, 
 	if !v.namesSeeds {
 		a.showFacts([]fact{{"seeds", seedsListed(rep)}})
 	}
-	a.showFacts(nil, lines...)
-	a.showHuntFacts(rep, facts)
-}
-
-// showHuntFacts prints some facts, and the rows that every hunt has.
-func (a *app) showHuntFacts(rep *engine.HuntReport, facts []fact) {
-	sweep := rep.Internals().Sweep()
-	if rep.OutOfBudget > 0 {
-		facts = append(facts, fact{"undecided", sweep.Undecided.Describe(rep.Ran)})
-	}
-	a.showFacts(append(facts, savedPlanFacts(rep)...), cause.Summary(sweep.Tallies, rep.Ran)...)
+	a.showFacts(nil, s.Lines()...)
 }
 
 // huntVerdict words the verdict on a hunt.
@@ -106,7 +106,7 @@ func huntVerdict(rep *engine.HuntReport, why hunt.Reason) verdict {
 	case hunt.MissingViolation:
 		v.missing, v.reason = true, "an expected violation is missing in "+shareOfSeeds(rep.Missing, rep)
 	case hunt.SignOfBug, hunt.WrongSetUp, hunt.Doubted:
-		v.reason = rep.Internals().Sweep().Doubts().Standing[0].Text
+		v.reason = rep.Sweep().Doubts().Standing[0].Text
 	case hunt.Undecided:
 		v.reason = shareOfSeeds(rep.Undecided, rep) + " undecided"
 	case hunt.EndedEarly:
@@ -137,9 +137,9 @@ func violationsFound(rep *engine.HuntReport, why hunt.Reason) (text string, name
 		return "violations in " + shareOfSeeds(rep.Declared, rep), false
 	case rep.Declared > 0:
 		return "only expected violations in " + seedsRun(rep), true
-	case rep.Internals().Sweep().Known:
+	case rep.Sweep().Known:
 		return "only known failures in " + seedsRun(rep), true
-	case rep.Internals().Sweep().IdleShard:
+	case rep.Sweep().IdleShard:
 		return "this shard has no seed, since the test has fewer seeds than shards", false
 	case rep.Ran == 0:
 		return "no seed was run", false
@@ -177,7 +177,7 @@ func seedsListed(rep *engine.HuntReport) string {
 func huntFindings(rep *engine.HuntReport, verdict string, named bool) []string {
 	var out []string
 	add := func(format string, args ...any) { out = append(out, fmt.Sprintf(format, args...)) }
-	groups := rep.Internals().Groups()
+	groups := rep.Groups()
 	for _, c := range rep.Causes {
 		add("Seed %s", failureLine(*failure.SmallestOf(rep, c)))
 		if named {
@@ -226,25 +226,6 @@ func failureLine(x engine.Failure) string {
 	return fmt.Sprintf("%d: %s (%s)", x.Seed, oneLine(x.Detail), printable(x.Property))
 }
 
-// huntFacts are the statistics below the coverage.
-func huntFacts(rep *engine.HuntReport, f *huntFlags) []fact {
-	var out []fact
-	for _, d := range rep.Coverage.Open() {
-		out = append(out, fact{"coverage", d.String()})
-	}
-	out = append(out, fact{"simulated", simulated(rep.VirtualNS) + ", " + english.Amount(rep.Events, "event")})
-	if rep.Undecided > rep.OutOfBudget && rep.Exit() != exitInconclusive {
-		out = append(out, fact{"undecided", english.Amount(rep.Undecided, "seed")})
-	}
-	if rep.BlackBox {
-		out = append(out, fact{"black box", "invariants ignored, no scripted faults"})
-	}
-	if len(f.set) > 0 && rep.Test == nil { // those of a project may be passwords
-		out = append(out, fact{"parameters", f.set.String()})
-	}
-	return append(out, selectionFacts(rep, f)...)
-}
-
 // huntNextSteps are the commands that replay one failure of each cause, or else the first expected one.
 func (a *app) huntNextSteps(rep *engine.HuntReport, f *huntFlags) []string {
 	var shown []engine.Failure
@@ -286,8 +267,8 @@ func (a *app) nextSteps(rep *engine.HuntReport, x *engine.Failure) (out []string
 	return append(out, a.explainStep(rep, x)...)
 }
 
-// selectionFacts tells the user of --shrink or --html that some failures were left out.
-func selectionFacts(rep *engine.HuntReport, f *huntFlags) []fact {
+// selection tells the user of --shrink or --html that some failures were left out.
+func selection(rep *engine.HuntReport, f *huntFlags) []string {
 	var flags []string
 	if f.shrink {
 		flags = append(flags, "--shrink")
@@ -298,5 +279,5 @@ func selectionFacts(rep *engine.HuntReport, f *huntFlags) []fact {
 	if len(flags) == 0 || failure.Selection(rep) == "" {
 		return nil
 	}
-	return []fact{{"selected", strings.Join(flags, " and ") + ": only " + failure.Selection(rep)}}
+	return []string{strings.Join(flags, " and ") + ": only " + failure.Selection(rep)}
 }

@@ -125,10 +125,10 @@ func (r *maelstromReport) keepWhatCounts(rep *engine.HuntReport, f *maelstromFla
 	if !f.hunt.keep { // later ones depend on timing
 		rep.Failures = rep.Failures[:min(1, len(rep.Failures))]
 	}
-	rep.Internals().ListCauses()
+	rep.ListCauses()
 	rep.Coverage.NeedsSuccess = false // each workload has its own rule for that
 	rep.Interrupted = rep.Interrupted && (len(rep.Failures) == 0 || f.hunt.keep)
-	rep.Internals().JudgeDoubts()
+	rep.JudgeDoubts()
 	r.Known, r.Plans, r.Doubts = rep.Known, rep.Plans, rep.Doubts
 	if f.hunt.keep {
 		r.Causes = rep.Causes
@@ -151,7 +151,7 @@ func (r *maelstromReport) keepWhatCounts(rep *engine.HuntReport, f *maelstromFla
 
 // verdict words that of the hunt in Maelstrom's terms.
 func (r *maelstromReport) verdict(rep *engine.HuntReport) verdict {
-	sweep := rep.Internals().Sweep()
+	sweep := rep.Sweep()
 	why := sweep.Verdict()
 	v := verdict{exit: why.Exit()}
 	switch why {
@@ -169,14 +169,12 @@ func (r *maelstromReport) verdict(rep *engine.HuntReport) verdict {
 	return v
 }
 
-func (r *maelstromReport) doubts() (facts []fact) {
-	for _, d := range r.Doubts.Accepted {
-		facts = append(facts, fact{"accepted", printable(string(d.Name) + ": " + d.Text)})
-	}
-	for _, line := range r.NotTested {
-		facts = append(facts, fact{"not tested", printable(line)})
-	}
-	return facts
+// summary has Maelstrom's figures in place of the simulator's lines on faults and operations.
+func (r *maelstromReport) summary(rep *engine.HuntReport, v scenarios.Values) *hunt.Summary {
+	s := rep.Sweep().Summary()
+	s.Exercised, s.NotTested, s.Own = maelstromFigures(r, v), r.NotTested, savedPlanRows(rep)
+	s.Doubts.Notes = nil // they decide nothing, and --json has them
+	return s
 }
 
 // violation names the failure that counts.
@@ -295,7 +293,7 @@ func (a *app) showMaelstrom(r *maelstromReport, rep *engine.HuntReport, v scenar
 	a.out.printf("\n")
 	failures := r.failures()
 	if len(failures) == 0 || !maelstrom.SpeaksForItself(failures[0].Property) {
-		a.showHuntFacts(rep, append(maelstromFacts(r, v), r.doubts()...))
+		a.showFacts(nil, r.summary(rep, v).Lines()...)
 	}
 	if len(failures) == 0 {
 		return nil
@@ -303,40 +301,40 @@ func (a *app) showMaelstrom(r *maelstromReport, rep *engine.HuntReport, v scenar
 	return a.showMaelstromFailure(r.plans, failures[0], f)
 }
 
-func maelstromFacts(r *maelstromReport, v scenarios.Values) []fact {
+func maelstromFigures(r *maelstromReport, v scenarios.Values) (rows hunt.Rows) {
 	spec, _ := maelstrom.SpecOf(v) // they were validated
 	about := r.Runtime
 	if p, err := program.Open(spec); err == nil && !p.Simulated {
 		about += "; not sandboxed"
 	}
-	facts := []fact{{"program", fmt.Sprintf("%s (%s)", printable(r.Program), printable(about))}}
+	rows.Add("program", fmt.Sprintf("%s (%s)", printable(r.Program), printable(about)))
 	if settings := slices.Concat(spec.Env, spec.Build, spec.Interpreter); len(settings) > 0 {
-		facts = append(facts, fact{"with", printable(strings.Join(settings, " "))})
+		rows.Add("with", printable(strings.Join(settings, " ")))
 	}
 	if others := maelstrom.OtherFaults(v.Text("nemesis")); len(others) > 0 {
-		facts = append(facts, fact{"faults", "Maelstrom never injects " + strings.Join(others, ", ")})
+		rows.Add("faults", "Maelstrom never injects "+strings.Join(others, ", "))
 	}
 	for _, loop := range r.Loops {
-		facts = append(facts, fact{"loop", printable(loop)})
+		rows.Add("loop", printable(loop))
 	}
 	for i := range r.Measures {
 		switch m := &r.Measures[i]; m.Name {
 		case "msgs-per-op":
-			facts = append(facts, fact{"messages", engine.MeanText(m) + " per operation, among nodes and services"})
+			rows.Add("messages", engine.MeanText(m)+" per operation, among nodes and services")
 		case "ok-fraction":
 			if share, ok := m.Mean(); ok {
-				facts = append(facts, fact{"succeeded", fmt.Sprintf("%.4g%% of the operations", float64(int(share*1e4))/100)})
+				rows.Add("succeeded", fmt.Sprintf("%.4g%% of the operations", float64(int(share*1e4))/100))
 			}
 		default:
 			// Beside lost values, the time until the others became stable would mislead.
 			if t, ok := m.Ranks(); ok && m.Samples != nil && *m.Samples > 0 && (r.Failure == nil || m.Name == "latency") {
 				label := strings.TrimSuffix(m.Name, "-latency")
-				facts = append(facts, fact{label, fmt.Sprintf("median %s, p99 %s, maximum %s%s", engine.Figure(m.Unit, t.P50), engine.Figure(m.Unit, t.P99), engine.Figure(m.Unit, t.Max),
-					map[string]string{"stable": ", until every read has a value"}[label])})
+				rows.Add(label, fmt.Sprintf("median %s, p99 %s, maximum %s%s", engine.Figure(m.Unit, t.P50), engine.Figure(m.Unit, t.P99), engine.Figure(m.Unit, t.Max),
+					map[string]string{"stable": ", until every read has a value"}[label]))
 			}
 		}
 	}
-	return facts
+	return rows
 }
 
 // showMaelstromFailure shrinks and explains a failure, or shows the log of the node that has failed.

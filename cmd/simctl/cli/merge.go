@@ -3,7 +3,6 @@
 package cli
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"strings"
@@ -58,9 +57,8 @@ Exit status: 0 PASS, 1 a violation, 2 usage error or reports that do not belong 
 
 func (a *app) reportMerged(rep *engine.HuntReport, f *huntFlags) error {
 	const title = "merged shards"
-	totals := cmp.Or(rep.Test, &hunt.Totals{})
-	rep.Internals().JudgeDoubts()
-	why := rep.Internals().Sweep().Verdict()
+	rep.JudgeDoubts()
+	why := rep.Sweep().Verdict()
 	v := huntVerdict(rep, why)
 	var lacking []string
 	for _, shard := range rep.Shards.Lacking() {
@@ -80,17 +78,14 @@ func (a *app) reportMerged(rep *engine.HuntReport, f *huntFlags) error {
 		if findings := append(planFindings(rep), huntFindings(rep, v.word(), true)...); len(findings) > 0 {
 			a.out.printf("\n%s\n", strings.Join(findings, "\n"))
 		}
-		var facts []fact
+		s := a.huntSummary(rep, f)
 		if len(lacking) > 0 {
-			facts = append(facts, fact{"missing", "the report of shard " + strings.Join(lacking, ", ")})
+			s.Own.Add("missing", "the report of shard "+strings.Join(lacking, ", "))
 		}
-		for _, k := range rep.Known {
-			facts = append(facts, fact{"known", fmt.Sprintf("%s, in %s", printable(k.Name), english.Amount(k.Count, "seed"))})
+		for _, k := range rep.Known { // a stored report has only their counts
+			s.Own.Add("known", fmt.Sprintf("%s, in %s", printable(k.Name), english.Amount(k.Count, "seed")))
 		}
-		for _, line := range totals.NotTested {
-			facts = append(facts, fact{"not tested", printable(line)})
-		}
-		a.showStatistics(rep, v, mapped(coverageLines(rep), printable), facts)
+		a.showStatistics(rep, v, s)
 		for _, plan := range failure.PlanOfEachCause(rep) {
 			a.out.printf("\nreplay: %s\n", pastable(a.env.Replay(plan)))
 		}

@@ -28,8 +28,8 @@ func TestAStoredTestWithoutOperationsFails(t *testing.T) {
 	for _, hasChecker := range []bool{true, false} {
 		rep := &engine.HuntReport{From: 1, Ran: 2, Test: &hunt.Totals{}}
 		rep.Coverage.Runs, rep.Coverage.NeedsSuccess = 2, hasChecker
-		rep.Internals().Restore(rep.Doubts)
-		if got := rep.Internals().Sweep().WhyVacuous(); strings.HasPrefix(got, "no operation was recorded in 2 runs") != hasChecker {
+		rep.Restore(rep.Doubts)
+		if got := rep.Sweep().WhyVacuous(); strings.HasPrefix(got, "no operation was recorded in 2 runs") != hasChecker {
 			t.Errorf("with a checker %v: got %q", hasChecker, got)
 		}
 	}

@@ -8,7 +8,6 @@ import (
 	"distsim/cmd/simctl/internal/failure"
 	"distsim/cmd/simctl/internal/subject"
 	"distsim/faults"
-	"distsim/internal/check/witness"
 	"distsim/internal/files"
 	"distsim/internal/hunt"
 	"distsim/internal/hunt/engine"
@@ -19,26 +18,22 @@ import (
 
 // A testReport is what the report on a hunt has more if the subject is a Compose project.
 type testReport struct {
-	lines     []string // of the summary, with their labels
 	summaries map[*engine.Failure]string
 	plans     []string // on the saved plans that fail or are undecided
 	logs      string   // of a test that fails without any fault
 }
 
+// hasTestAtHand reports whether a report is that of a test which this command has opened, and not a stored one.
+func hasTestAtHand(rep *engine.HuntReport) bool { return rep.Test != nil && rep.Test.Facts != nil }
+
 // describeTest runs one failure of each cause again for its summary, if there is text to write. It returns nil for the
 // report on any other hunt than that of a test which is at hand.
 func (a *app) describeTest(plans *failure.Finds, rep *engine.HuntReport, f *huntFlags) (*testReport, error) {
-	if rep.Test == nil || rep.Test.Summary == nil {
+	if !hasTestAtHand(rep) {
 		return nil, nil
 	}
 	s, test := plans.Subject, plans.Hunt.Scenario.Test
-	t := &testReport{lines: rep.Test.Summary, summaries: map[*engine.Failure]string{}}
-	if a.verbose {
-		t.lines = append(t.lines, rep.Coverage.Attempts.Lines()...)
-	}
-	if rep.Exit() == exitOK && rep.Ran > 0 {
-		t.lines = append(t.lines, witness.Labelled("note", weakPass(rep, f))...)
-	}
+	t := &testReport{summaries: map[*engine.Failure]string{}}
 	if f.json && f.junit == nil || a.interrupted() {
 		return t, nil
 	}
@@ -143,7 +138,7 @@ func (a *app) showTest(t *testReport, rep *engine.HuntReport, v verdict, f *hunt
 	if rep.Test.WithoutFaults {
 		paragraph(caveats(&rep.Coverage))
 	} else {
-		a.showStatistics(rep, v, t.lines, selectionFacts(rep, f))
+		a.showStatistics(rep, v, a.huntSummary(rep, f))
 	}
 }
 
@@ -180,7 +175,7 @@ func weakPass(rep *engine.HuntReport, f *huntFlags) (notes []string) {
 // timeTaken is the last line of a hunt. For a test it covers the whole command.
 func (a *app) timeTaken(rep *engine.HuntReport, f *huntFlags) string {
 	seeds := english.Plural(rep.Ran, "seed")
-	if rep.Test == nil || rep.Test.Summary == nil {
+	if !hasTestAtHand(rep) {
 		return fmt.Sprintf("%s in %v", seeds, time.Duration(rep.WallNS).Round(time.Millisecond))
 	}
 	wall, cpu := hunt.Roughly(time.Since(a.began)), hunt.Roughly(hunt.CPUTime())

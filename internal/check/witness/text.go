@@ -77,12 +77,3 @@ func (r *Record) NotTested() (lines []string) {
 	}
 	return append(lines, r.Gaps()...)
 }
-
-// Labelled puts a label before the first of some lines, and indents the others.
-func Labelled(label string, texts []string) (lines []string) {
-	for _, text := range texts {
-		lines = append(lines, fmt.Sprintf("%-12s%s", label, text))
-		label = ""
-	}
-	return lines
-}

@@ -52,8 +52,8 @@ type KnownCause struct {
 	NarrowNames []string `json:"narrow_names,omitempty"` // of the causes that a broader name has accepted
 }
 
-// groups has the failures by their first causes, in the order of the list.
-func (r *HuntReport) groups() *hunt.Groups {
+// Groups has the failures by their first causes, in the order of the list.
+func (r *HuntReport) Groups() *hunt.Groups {
 	var groups hunt.Groups
 	for i := range r.Failures {
 		x := r.Failures[i].result()
@@ -62,10 +62,10 @@ func (r *HuntReport) groups() *hunt.Groups {
 	return &groups
 }
 
-// listCauses sets Causes, which are the groups as JSON has them.
-func (r *HuntReport) listCauses() {
+// ListCauses sets Causes, which are the groups as JSON has them.
+func (r *HuntReport) ListCauses() {
 	r.Causes = nil
-	for _, g := range r.groups().All {
+	for _, g := range r.Groups().All {
 		first := r.Failures[slices.IndexFunc(r.Failures, func(x Failure) bool { return x.Seed == g.Seeds[0] && x.Names().Narrow == g.Name })]
 		r.Causes = append(r.Causes, Cause{Property: first.Property, Like: cause.Likeness(first.Detail), Seeds: g.Seeds,
 			Name: first.Names().Released, NarrowName: g.Name, Smallest: g.Smallest.Seed})

@@ -72,6 +72,6 @@ func TestAViolationThatSaysInconclusiveIsAFailure(t *testing.T) {
 
 func causesOf(failures []Failure) []Cause {
 	rep := HuntReport{Failures: failures}
-	rep.listCauses()
+	rep.ListCauses()
 	return rep.Causes
 }

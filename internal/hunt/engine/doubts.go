@@ -27,7 +27,7 @@ func (h *Hunt) counts(x Failure) bool { return h.Simctl.Counts == nil || h.Simct
 // decide runs the sample, if some doubt needs it. No failure of the report counts, and the first of the sample that does
 // becomes one of the report.
 func (h *Hunt) decide(ctx context.Context, rep *HuntReport) error {
-	sweep := rep.sweep()
+	sweep := rep.Sweep()
 	sweep.Failed = false
 	open := sweep.Open()
 	if len(open) == 0 {
@@ -45,13 +45,13 @@ func (h *Hunt) decide(ctx context.Context, rep *HuntReport) error {
 			rep.Interrupted = ctx.Err() != nil
 			return err
 		}
-		sum.addCounts(part)
+		sum.AddCounts(part)
 		more := false
-		rep.proven, more = sum.sweep().Confirms(open)
+		rep.proven, more = sum.Sweep().Confirms(open)
 		if i := slices.IndexFunc(part.Failures, h.counts); i >= 0 {
 			h.notef("seed %d has failed; it ran beside the chosen seeds, to decide a doubt", part.Failures[i].Seed)
 			rep.Failures = append(rep.Failures, part.Failures[i])
-			rep.listCauses()
+			rep.ListCauses()
 			break
 		}
 		if !more {
@@ -67,17 +67,18 @@ func (h *Hunt) notef(format string, args ...any) {
 	}
 }
 
-// judgeDoubts sets the report's Doubts, and the line of a test on runs that prove nothing.
-func (r *HuntReport) judgeDoubts() {
-	sweep := r.sweep()
+// JudgeDoubts sets the report's Doubts, and the line of a test on runs that prove nothing.
+func (r *HuntReport) JudgeDoubts() {
+	sweep := r.Sweep()
 	r.Doubts = sweep.Doubts()
 	if r.Test != nil {
 		r.Test.Vacuous = sweep.WhyVacuous()
 	}
 }
 
-// restore takes over what the sample of a stored report has decided, and the doubts that no coverage shows.
-func (r *HuntReport) restore(stored doubt.Verdict) {
+// Restore marks the report as stored. It takes over what the sample of this report or of another shard has decided, and the
+// doubts that no coverage shows.
+func (r *HuntReport) Restore(stored doubt.Verdict) {
 	r.final = true
 	r.proven.Add(stored.Standing...)
 	r.dispelled.Add(stored.Notes...)

@@ -77,8 +77,8 @@ type outcome struct {
 
 	took time.Duration // of real time; 0 without guests
 
-	failure *Failure     // nil: it has no undeclared violation
-	totals  *hunt.Totals // nil unless the scenario is a test
+	failure *Failure // nil: it has no undeclared violation
+	tally   hunt.Tally
 }
 
 // Run tries the seeds in parallel and reports them in order. An error means that the
@@ -138,7 +138,7 @@ func (h *Hunt) sweep(ctx context.Context) (*HuntReport, error) {
 	c.update()
 	c.session.AddDoubts(&rep.Coverage)
 	rep.final = h.OtherBuild
-	rep.listCauses()
+	rep.ListCauses()
 	rep.Covered = "none"
 	if rep.Ran > 0 {
 		rep.Covered = h.Simctl.Gaps.Text(h.From, h.Simctl.Gaps.At(h.From, rep.Ran-1))
@@ -158,7 +158,7 @@ func (h *Hunt) emptyReport() *HuntReport {
 	rep := &HuntReport{Scenario: h.Scenario.Name, BlackBox: h.BlackBox, From: h.From, To: &h.To, Failures: []Failure{}, Seen: []Failure{},
 		Coverage: noCoverage(), listed: cmp.Or(h.Declared, seenFirst)}
 	if h.Scenario.test().Traits().Measured {
-		rep.addTotals(&hunt.Totals{})
+		rep.Test = &hunt.Totals{Properties: []string{}, Checked: []string{}}
 	}
 	return rep
 }
@@ -219,11 +219,12 @@ func (c *chase) knownWitnesses(seed uint64) *witness.Record {
 // outcomeOf sums up a finished run.
 func (h *Hunt) outcomeOf(seed uint64, ran *Run) (o outcome, err error) {
 	o = outcome{seed: seed, hash: ran.Result.Hash, report: ran.Report, work: hunt.CountedWork(ran.Result), outOfBudget: hunt.OutOfBudget(ran.Result)}
+	o.tally = hunt.TallyOf(ran.Result)
 	if h.Scenario.Elsewhere != nil { // here the build cannot change, but it covers guests, which drawn parameters can choose
 		o.build = ran.Result.Build
 	}
 	if h.Scenario.test().Traits().Measured {
-		o.totals = hunt.TotalsOf(ran.Result)
+		o.tally.Test = hunt.TotalsOf(ran.Result)
 		o.partial = ran.Result.Coverage != nil && len(ran.Result.Coverage.Partial) > 0
 	}
 	p, broken := o.report.Violated()

@@ -2,7 +2,6 @@ package engine
 
 import (
 	"slices"
-	"time"
 
 	"distsim/faults"
 	"distsim/internal/advice"
@@ -11,7 +10,6 @@ import (
 	"distsim/internal/hunt"
 	"distsim/internal/plan/matrix"
 	"distsim/internal/resources/hanglimit"
-	"distsim/internal/run"
 	"distsim/internal/shrink"
 )
 
@@ -21,11 +19,13 @@ import (
 type HuntReport struct {
 	Version int `json:"version,omitempty"` // of the JSON of simctl test; without it, 1
 
-	Scenario    string    `json:"scenario"`
-	BlackBox    bool      `json:"black_box,omitempty"`
-	From        uint64    `json:"from"`
-	To          *uint64   `json:"to"` // null: only its time ends it
-	Ran         uint64    `json:"ran"`
+	Scenario string  `json:"scenario"`
+	BlackBox bool    `json:"black_box,omitempty"`
+	From     uint64  `json:"from"`
+	To       *uint64 `json:"to"` // null: only its time ends it
+
+	hunt.Tally
+
 	Failures    []Failure `json:"failures"`      // undeclared violations
 	Declared    uint64    `json:"declared"`      // runs with declared violations
 	Seen        []Failure `json:"declared_runs"` // the first of them
@@ -36,16 +36,13 @@ type HuntReport struct {
 	Doubtful    *uint64   `json:"first_undecided,omitempty"`
 	Reason      string    `json:"first_undecided_reason,omitempty"`
 	Covered     string    `json:"covered"` // the seeds judged, such as 1-2000
-	Events      uint64    `json:"events"`
-	VirtualNS   int64     `json:"virtual_ns"`
 	WallNS      int64     `json:"wall_ns"`
 	Interrupted bool      `json:"interrupted,omitempty"`
 	Measures    []Spread  `json:"measures,omitempty"`
 
-	Coverage run.Coverage `json:"coverage"`          // what all runs together have exercised
-	Stuck    []uint64     `json:"stuck,omitempty"`   // seeds whose runs had not ended long after time was up
-	Causes   []Cause      `json:"causes,omitempty"`  // that the failures seem to have
-	Setback  *Setback     `json:"setback,omitempty"` // that has ended the hunt of a Crew
+	Stuck   []uint64 `json:"stuck,omitempty"`   // seeds whose runs had not ended long after time was up
+	Causes  []Cause  `json:"causes,omitempty"`  // that the failures seem to have
+	Setback *Setback `json:"setback,omitempty"` // that has ended the hunt of a Crew
 
 	Known []KnownCause `json:"known,omitempty"` // one for each of Hunt.Known
 
@@ -57,8 +54,6 @@ type HuntReport struct {
 	OutOfBudgetSeeds []uint64 `json:"out_of_budget_seeds,omitempty"`
 
 	Plans []SavedPlan `json:"saved_plans,omitempty"` // that ran before the seeds; those of a Compose project are in Test
-
-	Test *hunt.Totals `json:"test,omitempty"` // only for the JSON of simctl test; its type is not part of the API
 
 	Shards hunt.ShardRuns `json:"shards,omitempty"` // if it has only some shards' seeds; its type is not part of the API
 
@@ -115,15 +110,11 @@ type Small struct {
 
 // enter adds the outcome of the next seed, except for its failure.
 func (r *HuntReport) enter(o outcome) {
-	r.Ran++
-	r.Events += o.report.Events
-	r.VirtualNS += o.report.VirtualNS
+	r.Add(&o.tally)
 	for _, p := range o.report.Properties {
 		r.promise = r.promise.or(p.promise)
 	}
 	r.Measures = addMeasures(r.Measures, o.report.Measures)
-	r.Coverage.Add(o.report.Coverage)
-	r.addTotals(o.totals)
 	if o.failure != nil {
 		return
 	}
@@ -162,24 +153,14 @@ func (r *HuntReport) addUndecided(other *HuntReport) {
 	}
 }
 
-// Internals is for simctl, and not part of the API.
-func (r *HuntReport) Internals() hunt.ReportInternals[HuntReport] {
-	return hunt.ReportInternals[HuntReport]{Add: r.addCounts, Sweep: r.sweep, Groups: r.groups, ListCauses: r.listCauses,
-		Restore: r.restore, JudgeDoubts: r.judgeDoubts}
-}
-
-// addCounts adds the counts and the coverage of a report on other seeds. It leaves the lists of runs, the known causes and the
+// AddCounts adds the counts and the coverage of a report on other seeds. It leaves the lists of runs, the known causes and the
 // measures as they are.
-func (r *HuntReport) addCounts(other *HuntReport) {
-	r.Ran += other.Ran
-	r.Events += other.Events
-	r.VirtualNS += other.VirtualNS
+func (r *HuntReport) AddCounts(other *HuntReport) {
+	r.Add(&other.Tally)
 	r.Declared, r.FirstSeen = r.Declared+other.Declared, lowest(r.FirstSeen, other.FirstSeen)
 	r.Missing, r.Lacking = r.Missing+other.Missing, lowest(r.Lacking, other.Lacking)
 	r.addUndecided(other)
 	r.promise = r.promise.or(other.promise)
-	r.Coverage.Add(&other.Coverage)
-	r.addTotals(other.Test)
 }
 
 // lowest is that of two seeds, which may be nil.
@@ -199,16 +180,6 @@ func (r *HuntReport) setPlans(plans []SavedPlan) {
 	r.Plans = plans
 }
 
-func (r *HuntReport) addTotals(t *hunt.Totals) {
-	if t == nil {
-		return
-	}
-	if r.Test == nil {
-		r.Test = &hunt.Totals{}
-	}
-	r.Test.Add(t)
-}
-
 // see adds a run with declared violations.
 func (r *HuntReport) see(o outcome) {
 	r.Declared++
@@ -224,12 +195,12 @@ func (o outcome) as(p PropertyReport) Failure {
 }
 
 // Exit is the exit code a hunt deserves.
-func (r *HuntReport) Exit() int { return r.sweep().Verdict().Exit() }
+func (r *HuntReport) Exit() int { return r.Sweep().Verdict().Exit() }
 
-// sweep is what the verdict depends on.
-func (r *HuntReport) sweep() *hunt.Sweep {
+// Sweep is what the verdict and the summary depend on.
+func (r *HuntReport) Sweep() *hunt.Sweep {
 	s := &hunt.Sweep{
-		Ran: r.Ran, Coverage: r.Coverage, Events: r.Events, Simulated: time.Duration(r.VirtualNS), Totals: r.Test,
+		Tally:  r.Tally,
 		Failed: len(r.Failures) > 0, Expected: r.Declared > 0, Missing: r.Missing > 0,
 		Undecided: r.undecideds(), Plans: r.Plans, Tallies: r.known,
 		Stuck: len(r.Stuck) > 0, Setback: r.Setback != nil, Interrupted: r.Interrupted,

@@ -93,7 +93,7 @@ func (c *chase) enterBatch(b *Batch) (more bool, err error) {
 
 // merge is enter for the sums of the next seeds.
 func (r *HuntReport) merge(next *HuntReport) {
-	r.addCounts(next)
+	r.AddCounts(next)
 	r.Seen = append(r.Seen, next.Seen[:min(len(next.Seen), max(0, r.listed-len(r.Seen)))]...)
 	both := min(len(r.Measures), len(next.Measures))
 	for i := range both {

@@ -56,7 +56,7 @@ func (s *Scenario) AsExperiment() experiment.Runner {
 			if h.Exit() == 0 {
 				return "PASS"
 			}
-			return h.sweep().Verdict().Word()
+			return h.Sweep().Verdict().Word()
 		}), nil
 	}}
 }

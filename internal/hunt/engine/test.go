@@ -71,7 +71,7 @@ func (h *Hunt) Prepare(ctx context.Context, label string, o hunt.Options) (*Hunt
 		return nil, nil
 	}
 	bare, err := h.withoutFaults(ctx)
-	if bare == nil || h.baseline.Ends(bare.sweep()) {
+	if bare == nil || h.baseline.Ends(bare.Sweep()) {
 		return bare, err
 	}
 	o.Notef("note: %s fails without any fault; omit --keep-going to see why", label)
@@ -93,7 +93,7 @@ func (h *Hunt) mayNeedNoFault(x Failure) bool {
 // withoutFaults is runWithoutFaults. Its report is nil unless that fails the test.
 func (h *Hunt) withoutFaults(ctx context.Context) (*HuntReport, error) {
 	rep, err := h.runWithoutFaults(ctx)
-	if rep == nil || !h.baseline.Fails(rep.sweep()) {
+	if rep == nil || !h.baseline.Fails(rep.Sweep()) {
 		return nil, err
 	}
 	return rep, nil
@@ -106,7 +106,7 @@ func (h *Hunt) onlyWithoutFaults(ctx context.Context) (*HuntReport, error) {
 		return nil, err
 	}
 	rep.Test.NoFaults = true
-	rep.Test.WithoutFaults = h.baseline.Fails(rep.sweep())
+	rep.Test.WithoutFaults = h.baseline.Fails(rep.Sweep())
 	if !rep.Test.WithoutFaults {
 		rep.Coverage.Unserved = nil // a standby has its turn only under faults
 	}
@@ -139,11 +139,11 @@ func (h *Hunt) runWithoutFaults(ctx context.Context) (*HuntReport, error) {
 
 // Conclude completes the report of a test, and returns the verdict on any hunt.
 func (h *Hunt) Conclude(rep *HuntReport) hunt.Reason {
-	sweep := rep.sweep()
+	sweep := rep.Sweep()
 	if rep.Test != nil || len(rep.Shards) > 0 {
 		rep.Version = testReportVersion
 	}
-	rep.judgeDoubts()
+	rep.JudgeDoubts()
 	if rep.Test != nil {
 		h.Scenario.test().Summarize(sweep)
 	}

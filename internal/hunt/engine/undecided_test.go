@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"distsim/checker"
+	"distsim/internal/hunt"
 	"distsim/internal/run"
 	"distsim/sim"
 )
@@ -25,7 +26,7 @@ func TestDeclaredAndUndecided(t *testing.T) {
 		t.Errorf("decided %t, exit %d, want undecided and 3", decided, r.Exit())
 	}
 	h := &HuntReport{}
-	h.enter(outcome{seed: 7, report: r})
+	h.enter(outcome{seed: 7, report: r, tally: hunt.Tally{Ran: 1}})
 	if h.Declared != 1 || h.Undecided != 1 || h.Doubtful == nil || *h.Doubtful != 7 || h.Exit() != 3 {
 		t.Errorf("hunt: %d declared, %d undecided, exit %d", h.Declared, h.Undecided, h.Exit())
 	}

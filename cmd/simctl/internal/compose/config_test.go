@@ -72,11 +72,11 @@ func TestTheSummaryNamesServersThatNeverCrashed(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	sweep := hunt.Sweep{Ran: 2, Totals: hunt.TotalsOf(r)}
+	sweep := hunt.Sweep{Ran: 2, Test: hunt.TotalsOf(r)}
 	sweep.Coverage.Add(r.Coverage)
 	sweep.Coverage.Add(r.Coverage)
 	runner.Summarize(&sweep)
-	summary := strings.Join(sweep.Totals.Summary, "\n")
+	summary := strings.Join(sweep.Summary().Lines(), "\n")
 	if !strings.Contains(summary, "a crash of idle, which no seed had") || !strings.Contains(summary, "servers that restart at new addresses") {
 		t.Errorf("the summary is\n%s", summary)
 	}

@@ -27,7 +27,7 @@ func Merge(paths []string) (*engine.HuntReport, error) {
 			return nil, fmt.Errorf("%s: %w", path, err)
 		}
 		sum = cmp.Or(sum, rep)
-		sum.Internals().Restore(rep.Doubts)
+		sum.Restore(rep.Doubts)
 	}
 	slices.SortFunc(sum.Shards, func(a, b hunt.ShardRun) int { return cmp.Compare(a.Index, b.Index) })
 	bySeed := func(a, b engine.Failure) int { return cmp.Compare(a.Seed, b.Seed) }
@@ -38,7 +38,7 @@ func Merge(paths []string) (*engine.HuntReport, error) {
 	slices.SortStableFunc(sum.Seen, bySeed)
 	sum.Measures = nil // percentiles do not add up
 	sum.Covered = cmp.Or(sum.Shards.Seeds(), "none")
-	sum.Internals().ListCauses()
+	sum.ListCauses()
 	return sum, nil
 }
 
@@ -103,7 +103,7 @@ func addShard(sum, rep *engine.HuntReport) error {
 		addTotals(sum, rep)
 	}
 	addKnown(sum, rep.Known)
-	sum.Internals().Add(rep)
+	sum.AddCounts(rep)
 	return nil
 }
 

@@ -51,7 +51,7 @@ func TestSweepACorrectInboxPassesEveryCell(t *testing.T) {
 	test := openInbox(t)
 	report := hunted(t, test, 1, int(test.Control(nil).Matrix.Seeds()))
 	passes(t, report)
-	summary := strings.Join(report.Test.Summary, "\n")
+	summary := strings.Join(report.Sweep().Summary().Lines(), "\n")
 	if m := report.Coverage.Matrix; len(m.With(matrix.Passed)) != len(m.Cells) {
 		t.Errorf("a cell has not passed:\n%s", summary)
 	}

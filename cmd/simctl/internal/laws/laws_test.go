@@ -79,12 +79,12 @@ func passes(t *testing.T, report *engine.HuntReport) {
 	if t.Failed() {
 		return
 	}
-	summary := strings.Join(report.Test.Summary, "\n")
+	summary := strings.Join(report.Sweep().Summary().Lines(), "\n")
 	if report.Exit() != 0 {
 		t.Errorf("the exit status is %d: %s%v\n%s", report.Exit(), report.Reason, report.Doubts.Standing, summary)
 	}
 	named := strings.Join(report.Test.NotTested, " ")
-	for _, line := range report.Test.Summary {
+	for _, line := range report.Sweep().Summary().Lines() {
 		_, withoutEffect, _ := strings.Cut(line, "never took effect:")
 		named += withoutEffect
 	}
@@ -104,8 +104,8 @@ func TestSweepCorrectServicesPass(t *testing.T) {
 			report := huntedToASuccess(t, s.open(t), from, to)
 			passes(t, report)
 			for _, name := range s.Inapplicable {
-				if !strings.Contains(strings.Join(report.Test.Summary, "\n"), name) {
-					t.Errorf("the summary lacks %s: %q", name, report.Test.Summary)
+				if !strings.Contains(strings.Join(report.Sweep().Summary().Lines(), "\n"), name) {
+					t.Errorf("the summary lacks %s: %q", name, report.Sweep().Summary().Lines())
 				}
 			}
 		})

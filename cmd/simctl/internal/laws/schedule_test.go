@@ -82,7 +82,7 @@ func TestASummaryNamesTheRecipes(t *testing.T) {
 	s := inGo("tickets", tickets)
 	test := s.openWith(t, setting{name: "no pauses", apply: func(c simtest.Config) simtest.Config { return c.Without("pause") }})
 	for seed, want := range map[int]string{3: "resets", 7: "random patterns"} {
-		if got := hunted(t, test, seed, seed).Test.Summary[0]; got != "recipe      "+want {
+		if got := hunted(t, test, seed, seed).Sweep().Summary().Lines()[0]; got != "recipe      "+want {
 			t.Errorf("the summary of seed %d begins with %q, want the recipe %q", seed, got, want)
 		}
 	}

@@ -61,7 +61,7 @@ func reportsDamage(t *testing.T, test hunt.Test, b bug, seed int) (marked bool) 
 	if report.Doubts.Standing.Has(b.Doubt) {
 		return true
 	}
-	summary := strings.Join(report.Test.Summary, "\n")
+	summary := strings.Join(report.Sweep().Summary().Lines(), "\n")
 	if b.HiddenBy == "" || !strings.Contains(summary, b.HiddenBy) {
 		mark := marks[lasting]
 		t.Errorf("seed %d passes at %v, although the bug has struck on %v at %v:\n%s", seed, r.End, mark.Node, mark.At, summary)

@@ -309,10 +309,10 @@ func TestEverySeedWaitsForLateEffects(t *testing.T) {
 func TestCostlyWaitsAreShortenedAndNamed(t *testing.T) {
 	test := gated(t, true, func(c *simtest.Config) { c.Audit = smokeTest.Node() }, "races")
 	r := runPlan(t, test, faults.Plan{Version: faults.Version, Seed: 1, Semantics: faults.Semantics, Faults: []faults.Entry{}})
-	sweep := &hunt.Sweep{Ran: 1, Totals: hunt.TotalsOf(r)}
+	sweep := &hunt.Sweep{Ran: 1, Test: hunt.TotalsOf(r)}
 	sweep.Coverage.Add(r.Coverage)
 	test.Summarize(sweep)
-	check(t, strings.Join(sweep.Totals.Summary, "\n"), "waited as little as "+r.Plan.Settle.String(), "long outages are shortened to", "idle servers were watched for", "!16m0s")
+	check(t, strings.Join(sweep.Summary().Lines(), "\n"), "waited as little as "+r.Plan.Settle.String(), "long outages are shortened to", "idle servers were watched for", "!16m0s")
 }
 
 // A mapStore never finds its entries outdated.

@@ -302,11 +302,11 @@ func TestOutagesAreShortIfACallerRetriesWithoutAPause(t *testing.T) {
 	for argument, want := range map[string]bool{"spins": true, "waits": false} {
 		test := stockedWith(t, "crash", argument)
 		r := runOutage(t, test)
-		sweep := hunt.Sweep{Totals: &hunt.Totals{}, Coverage: *r.Coverage}
+		sweep := hunt.Sweep{Test: &hunt.Totals{}, Coverage: *r.Coverage}
 		test.Summarize(&sweep)
-		warns := strings.Contains(strings.Join(sweep.Totals.Summary, "\n"), "a retry loop without backoff")
+		warns := strings.Contains(strings.Join(sweep.Summary().Lines(), "\n"), "a retry loop without backoff")
 		if length := r.Plan.Faults[0].For; warns != want || (length < matrix.OutageLength) != want {
-			t.Errorf("%s: the outage takes %v, and the summary is %q", argument, length, sweep.Totals.Summary)
+			t.Errorf("%s: the outage takes %v, and the summary is %q", argument, length, sweep.Summary().Lines())
 		}
 	}
 }

@@ -225,11 +225,11 @@ func TestClientsRunAgainOnlyIfThatIsHarmless(t *testing.T) {
 	if _, has := r.Plan.Param("episodes"); has {
 		t.Errorf("got episodes, although the client's second run fails: %v", r.Plan.Params)
 	}
-	sweep := &hunt.Sweep{Ran: 2, Totals: hunt.TotalsOf(r)}
+	sweep := &hunt.Sweep{Ran: 2, Test: hunt.TotalsOf(r)}
 	sweep.Coverage.Add(r.Coverage)
 	sweep.Coverage.Add(runSeed(t, test, 1).Coverage)
 	test.Summarize(sweep)
-	check(t, strings.Join(sweep.Totals.NotTested, "\n"), "whether the service recovers, since the clients cannot run twice: ", "; set Config.Probe")
+	check(t, strings.Join(sweep.Test.NotTested, "\n"), "whether the service recovers, since the clients cannot run twice: ", "; set Config.Probe")
 }
 
 func TestEpisodesKeepToTheFaultsOfTheTest(t *testing.T) {
