@@ -1,12 +1,19 @@
-// Package hunt has the rules of every run of many seeds. A [Session] is a state machine without a loop: go test, rapid,
-// the fuzzer, simctl and simfleet each drive it, and keep only their own text and JSON.
+// Package hunt drives every run of many seeds, counts what they show, and sums it up. go test, rapid, simctl and simfleet
+// are its front ends: each says how it executes a job, and keeps only its own headline and JSON.
 //
-// session.go orders the jobs · result.go decides what becomes of a run · causes.go groups failures and counts known ones
-// undecided.go bounds the runs without a verdict · repeat.go runs the first seeds again
-// saved.go and nearby.go are about regression tests · limits.go and budget.go end a hunt early
-// totals.go sums up · verdict.go judges · doubts.go decides the reasons to distrust a pass
-// loop.go runs seeds in parallel for a driver, and enters them in order
-// test.go is a test that simctl runs · baseline.go and cost.go are its run without faults
+//   - driver.go orders the jobs of a hunt, and runs the sample that decides its doubts.
+//   - session.go has the settings and the state of one hunt.
+//   - result.go decides what becomes of a run.
+//   - causes.go groups failures, and counts the known ones.
+//   - undecided.go bounds the runs without a verdict.
+//   - repeat.go runs the first seeds again.
+//   - saved.go and nearby.go judge regression tests.
+//   - limits.go and budget.go end a hunt early.
+//   - tally.go adds up the runs.
+//   - verdict.go judges their sum, and doubts.go decides the reasons to distrust a pass.
+//   - summary.go has the rows that every front end prints below its verdict.
+//   - loop.go runs seeds in parallel for a front end, and enters them in order.
+//   - test.go describes a test that simctl runs; baseline.go and cost.go make its run without faults.
 //
 // This folder is the stage of many seeds. It also has:
 //

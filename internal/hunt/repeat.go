@@ -62,7 +62,7 @@ func (s *Session) WantsRepeat() bool {
 	return !s.repeated && after > 0 && max(s.ran, s.offered) >= after
 }
 
-// RepeatIsDue reports, once, that it is time to call Retrace. Jobs asks after each job of seeds.
+// RepeatIsDue reports, once, that it is time to call Retrace. Drive asks after each job of seeds.
 func (s *Session) RepeatIsDue() bool {
 	if len(s.first) == 0 || !s.WantsRepeat() {
 		return false

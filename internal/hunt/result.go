@@ -14,7 +14,7 @@ import (
 // A Result is what a session needs to know of a run.
 type Result struct {
 	Size
-	Plan     faults.Plan // that the driver has asked for
+	Plan     faults.Plan // that the front end has asked for
 	Run      *run.Result // is needed only if the session Repeats the seed
 	Work     uint64      // see CountedWork
 	Symptoms []Symptom   // none: it has passed

@@ -31,9 +31,7 @@ func TestSeedsAreACountOrAList(t *testing.T) {
 			t.Fatal(err)
 		}
 		s := hunt.Begin(hunt.Settings{From: from, To: to, Gaps: gaps, Batch: 1})
-		for job := range s.Jobs() {
-			offered = append(offered, job.From)
-		}
+		s.Drive(hunt.Frontend{Seeds: func(job hunt.Job) { offered = append(offered, job.From) }})
 		if !slices.Equal(looped, c.seeds) || !slices.Equal(offered, c.seeds) {
 			t.Errorf("%s: a loop runs %v and a session %v, want %v", c.typed, looped, offered, c.seeds)
 		}

@@ -1,14 +1,11 @@
 package hunt
 
 import (
-	"iter"
-	"path/filepath"
 	"slices"
 	"sync"
 
 	"distsim/faults"
 	"distsim/internal/doubt"
-	"distsim/internal/report/shrunk"
 )
 
 // Settings are all that differs between hunts.
@@ -34,7 +31,7 @@ type Settings struct {
 }
 
 // A Session has the rules of one hunt: the order of its jobs, its limits, known causes, groups of failures, and repeats.
-// It runs nothing and prints nothing. A driver carries out each of its Jobs, and enters the results.
+// It prints nothing. [Session.Drive] hands its jobs to a front end, which enters the results.
 //
 // Seeds may run in parallel, and may then call Enter, Fresh, Repeats and Stopped.
 type Session struct {
@@ -48,7 +45,7 @@ type Session struct {
 
 	mu      sync.Mutex
 	ran     uint64 // seeds that were entered
-	offered uint64 // seeds in batches, of which the driver may leave some out
+	offered uint64 // seeds in batches, of which the front end may leave some out
 	work    uint64 // of their runs; see CountedWork
 	hangs   int
 	failed  bool
@@ -63,28 +60,6 @@ type Session struct {
 	doubtful faults.Plan // of the first undecided seed
 }
 
-// A Job is the next thing that a driver is to do.
-type Job struct {
-	Kind     Kind
-	File     string      // of a saved plan, or that of a known cause
-	From, To uint64      // of seeds
-	Plan     faults.Plan // of a rerun
-	Cause    string      // of a rerun; "": it is that of an undecided seed
-	Number   int         // of that cause, from 1
-}
-
-// A Kind is one of job.
-type Kind int
-
-// The kinds, in the order of a hunt.
-const (
-	Saved     Kind = iota + 1 // run a plan
-	KnownPlan                 // likewise, but it cannot fail the hunt
-	Seeds                     // run seeds, or draw plans; in a job with all of them, ask Stopped and Enough in between
-	Repeat                    // call Retrace
-	Rerun                     // run a plan that has been counted, and report it
-)
-
 // Begin starts a hunt.
 func Begin(settings Settings) *Session {
 	s := &Session{Settings: settings}
@@ -93,82 +68,10 @@ func Begin(settings Settings) *Session {
 	return s
 }
 
-// Jobs yields each job once the results of the one before have been entered.
-func (s *Session) Jobs() iter.Seq[Job] {
-	return func(yield func(Job) bool) {
-		if s.planJobs(yield) && s.seedJobs(yield) {
-			s.rerunJobs(yield)
-		}
-	}
-}
-
-func (s *Session) planJobs(yield func(Job) bool) bool {
-	done := map[string]bool{}
-	for i, file := range slices.Concat(s.Plans, s.Known.Plans()) {
-		job := Job{Kind: Saved, File: file}
-		if i >= len(s.Plans) {
-			job.Kind = KnownPlan
-		}
-		if done[filepath.Clean(file)] || job.Kind == KnownPlan && !s.KnownPlans {
-			continue
-		}
-		done[filepath.Clean(file)] = true
-		before := len(s.Tried)
-		if !yield(job) {
-			return false
-		}
-		if m := shrunk.Name.FindStringSubmatch(file); m != nil && s.SkipsOriginals && slices.ContainsFunc(s.Tried[before:], SavedPlan.Fails) {
-			done[filepath.Clean(m[1]+".yaml")] = true
-		}
-	}
-	return true
-}
-
-func (s *Session) seedJobs(yield func(Job) bool) bool {
-	if s.Stopped() || s.From > s.To || s.ran > s.index(s.To) {
-		return true
-	}
-	s.startLimits()
-	step, last := s.Shard.Step(), s.index(s.To)
-	for next := s.ran; ; next = s.offered {
-		end := last
-		if s.Batch > 0 {
-			end = next + min(s.Batch-1, last-next)
-			s.offered = end + 1
-		}
-		if !yield(Job{Kind: Seeds, From: s.Gaps.At(s.From, next*step), To: s.Gaps.At(s.From, end*step)}) {
-			return false
-		}
-		if s.RepeatIsDue() && !yield(Job{Kind: Repeat}) {
-			return false
-		}
-		if end == last || s.Stopped() || s.Enough() {
-			s.ended = true
-			return !s.RepeatIsDue() || yield(Job{Kind: Repeat})
-		}
-	}
-}
-
 // index is the place of a seed among those of the hunt, from 0.
 func (s *Session) index(seed uint64) uint64 { return s.Gaps.Index(s.From, seed) / s.Shard.Step() }
 
-func (s *Session) rerunJobs(yield func(Job) bool) {
-	left := s.Reruns
-	for i, g := range s.Groups.BySeed() {
-		if left == 0 || g.Reported || len(g.Seeds) == 0 {
-			continue
-		}
-		left--
-		if !yield(Job{Kind: Rerun, Plan: g.plan, Cause: g.Name, Number: i + 1}) {
-			return
-		}
-	}
-	if s.FailsUndecided && !s.failed && s.Undecided.AreTooMany(s.ran) {
-		yield(Job{Kind: Rerun, Plan: s.doubtful})
-	}
-}
-
-// Halt ends the seeds, for a reason that only the driver knows.
+// Halt ends the seeds, for a reason that only the front end knows.
 func (s *Session) Halt() { s.halted = true }
 
 // Halted reports whether KeepGoing would not have let the hunt go on.

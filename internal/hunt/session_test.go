@@ -34,24 +34,24 @@ func transcript(settings Settings, results map[string]string) (string, Reason) {
 			words = append(words, name+":"+[]string{IsKnown: "known", IsUndecided: "undecided", IsCounted: "counted", IsReported: "reported"}[standing])
 		}
 	}
-	for job := range s.Jobs() {
-		switch job.Kind {
-		case Saved, KnownPlan:
+	s.Drive(Frontend{
+		Plan: func(job Job) {
 			words = append(words, job.File)
 			enter(job, job.File, 0)
-		case Seeds:
+		},
+		Seeds: func(job Job) {
 			words = append(words, fmt.Sprint(job.From, "-", job.To))
 			for seed := job.From; seed <= job.To && !s.Stopped(); seed += s.Shard.Step() {
 				ran++
 				enter(job, fmt.Sprint(seed), seed)
 			}
-		case Repeat:
-			words = append(words, fmt.Sprint("repeat×", len(s.first)))
-		case Rerun:
+		},
+		Repeat: func() { words = append(words, fmt.Sprint("repeat×", len(s.first))) },
+		Rerun: func(job Job) {
 			words = append(words, "rerun")
 			enter(job, fmt.Sprint(job.Plan.Seed), job.Plan.Seed)
-		}
-	}
+		},
+	})
 	return strings.Join(words, " "), s.End(&Sweep{Ran: ran}).Verdict()
 }
 

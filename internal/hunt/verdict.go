@@ -33,7 +33,7 @@ type Sweep struct {
 	Calm    bool // the user has asked for runs without faults
 	Final   bool // no further seed can run, or none would differ
 
-	More      doubt.List // that only the driver knows of
+	More      doubt.List // that only the front end knows of
 	Proven    doubt.List // by the sample; see Confirms
 	Dispelled doubt.List // by the samples of stored reports
 }

@@ -33,10 +33,10 @@ func sweepOn(cfg Config, o order, wall, cpu, timeout time.Duration) (seeds int, 
 		deadline = midnight.Add(timeout)
 	}
 	s = hunt.Begin(hunt.Settings{From: 1, To: r.order.to, Batch: 1, Limits: r.limits(deadline)})
-	for job := range s.Jobs() {
+	s.Drive(hunt.Frontend{Seeds: func(job hunt.Job) {
 		s.Enter(job, hunt.Result{Work: 100_000})
 		seeds++
-	}
+	}})
 	return seeds, s
 }
 

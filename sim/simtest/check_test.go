@@ -123,7 +123,7 @@ func TestShrinkingHoldsOnToTheProperty(t *testing.T) {
 	met := map[string]bool{}
 	for seed := 1; seed <= 40 && len(met) < len(wanted); seed++ {
 		setRapid(t, "seed", fmt.Sprint(1000*seed))
-		h := newSearch(t, cfg, build)
+		h := begunSearch(t, cfg, build)
 		lists, _ := h.lists(t)
 		rapid.Check(&recorder{}, func(t *rapid.T) { h.tryDrawn(t, lists.Draw(t, "plan")) })
 		if h.failing == nil {

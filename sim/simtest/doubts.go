@@ -58,10 +58,13 @@ func (r *runner) decide(t *testing.T, sweep *hunt.Sweep) {
 	}
 	passed := t.Run("sample", func(t *testing.T) {
 		t.Helper()
-		more := true
-		for i := uint64(0); more && i < sweep.SampleSize() && s.seed(t, hunt.Job{Kind: hunt.Seeds}, 1+i*stride); i++ {
-			sweep.Proven, more = s.sweep(s.seen.sweep(r.cfg)).Confirms(open)
-		}
+		sweep.Proven = sweep.Decide(open, hunt.Sampler{Helper: t.Helper, Run: func(place, _ uint64) *hunt.Sweep {
+			t.Helper()
+			if !s.seed(t, hunt.Job{Kind: hunt.Seeds}, 1+(place-1)*stride) {
+				return nil
+			}
+			return s.sweep(s.seen.sweep(r.cfg))
+		}})
 	})
 	sweep.Failed, sweep.Slow = !passed, s.hunt.IsSlow()
 }

@@ -301,7 +301,7 @@ func TestShrinking(t *testing.T) {
 	setRapid(t, "seed", "1000")
 	setRapid(t, "checks", "1000")
 	for _, p := range plantedBugs() {
-		h := newSearch(t, p.cfg, p.build)
+		h := begunSearch(t, p.cfg, p.build)
 		plans := h.plans(t)
 		rapid.Check(&recorder{}, func(t *rapid.T) { h.tryDrawn(t, plans.Draw(t, "plan")) })
 		if h.failing == nil {

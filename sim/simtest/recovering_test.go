@@ -185,7 +185,7 @@ func TestShrinkingKeepsTheRecovery(t *testing.T) {
 func TestADrawnListThatIgnoresARecoveryIsNoFailure(t *testing.T) {
 	for at, fails := range map[time.Duration]bool{100 * time.Millisecond: false, 500 * time.Millisecond: true} {
 		plan := afterRestart(faults.Crash{Target: faults.On(sim.Server(2))}, at)
-		if f := newSearch(t, Standard(), twoRestart).run(t, plan); (f != nil) != fails {
+		if f := begunSearch(t, Standard(), twoRestart).run(t, plan); (f != nil) != fails {
 			t.Errorf("a second crash at %v: failure %v, want %t", at, f, fails)
 		}
 	}

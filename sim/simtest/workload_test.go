@@ -26,7 +26,7 @@ func TestAPassNamesAWeakWorkload(t *testing.T) {
 		{calm(), 1, 2, []ask{write(1), read, write(1), read}, "every operation was read() or write(1)"},
 		{standard, 1, 2, usual, "faults that the test turns off: duplicate\n"},
 	} {
-		h := newSearch(t, c.cfg, func(w *sim.World) {
+		h := begunSearch(t, c.cfg, func(w *sim.World) {
 			for range c.servers {
 				w.AddServer(durable)
 			}

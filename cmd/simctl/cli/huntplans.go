@@ -54,15 +54,16 @@ func (a *app) tryPlans(ctx context.Context, plans *failure.Finds, f *huntFlags) 
 		a.env.Notef("running %s of %s", english.Amount(len(settings.Plans), "saved plan"), f.planDir)
 	}
 	session := hunt.Begin(settings)
-	for job := range session.Jobs() {
-		err := plans.TryPlan(ctx, session, job)
+	try := func(job hunt.Job) {
+		err = plans.TryPlan(ctx, session, job)
 		if err != nil && job.Kind == hunt.KnownPlan {
 			k := f.known[slices.IndexFunc(f.known, func(k cause.Tally) bool { return k.Plan == job.File })]
 			err = fmt.Errorf("--known: the plan of %s:%d: %w", f.knownFile, k.Line, err)
 		}
-		if err != nil {
-			return err
-		}
+	}
+	session.Drive(hunt.Frontend{Plan: try, Aborted: func() bool { return err != nil }})
+	if err != nil {
+		return err
 	}
 	h := plans.Hunt
 	for i, p := range session.Tried {

@@ -15,9 +15,6 @@ func (s *Scenario) Accepting(names doubt.Accepted) *Scenario {
 	return &other
 }
 
-// firstOfSample is how many seeds of the sample run before the others. They dispel most doubts.
-const firstOfSample = 2
-
 // Accepted are the names that Accepting has added.
 func (s *Scenario) Accepted() doubt.Accepted { return s.accepted }
 
@@ -26,7 +23,7 @@ func (h *Hunt) counts(x Failure) bool { return h.Simctl.Counts == nil || h.Simct
 
 // decide runs the sample, if some doubt needs it. No failure of the report counts, and the first of the sample that does
 // becomes one of the report.
-func (h *Hunt) decide(ctx context.Context, rep *HuntReport) error {
+func (h *Hunt) decide(ctx context.Context, rep *HuntReport) (err error) {
 	sweep := rep.Sweep()
 	sweep.Failed = false
 	open := sweep.Open()
@@ -37,28 +34,28 @@ func (h *Hunt) decide(ctx context.Context, rep *HuntReport) error {
 		h.notef("running up to %d fixed seeds to decide a doubt: %s", sweep.SampleSize(), open[0].Text)
 	}
 	sum := h.emptyReport()
-	for _, seeds := range [][2]uint64{{1, firstOfSample}, {firstOfSample + 1, sweep.SampleSize()}} {
-		sample := Hunt{Scenario: h.Scenario, Params: h.Params, From: seeds[0], To: seeds[1], Workers: h.Workers, Keep: h.Simctl.Counts != nil, Drawn: h.Drawn,
-			BlackBox: h.BlackBox, Known: h.Known, Simctl: hunt.Options{Known: h.Simctl.Known}, deciding: true}
-		part, err := sample.sweep(ctx)
-		if err != nil || ctx.Err() != nil {
+	rep.proven = sweep.Decide(open, hunt.Sampler{Parallel: true, Run: func(from, to uint64) *hunt.Sweep {
+		var part *HuntReport
+		if part, err = h.sample(from, to).sweep(ctx); err != nil || ctx.Err() != nil {
 			rep.Interrupted = ctx.Err() != nil
-			return err
+			return nil
 		}
-		sum.AddCounts(part)
-		more := false
-		rep.proven, more = sum.Sweep().Confirms(open)
 		if i := slices.IndexFunc(part.Failures, h.counts); i >= 0 {
 			h.notef("seed %d has failed; it ran beside the chosen seeds, to decide a doubt", part.Failures[i].Seed)
 			rep.Failures = append(rep.Failures, part.Failures[i])
 			rep.ListCauses()
-			break
+			return nil
 		}
-		if !more {
-			break
-		}
-	}
-	return nil
+		sum.AddCounts(part)
+		return sum.Sweep()
+	}})
+	return err
+}
+
+// sample is a hunt of some seeds of the sample. It has no limits, so that its result does not depend on the machine.
+func (h *Hunt) sample(from, to uint64) *Hunt {
+	return &Hunt{Scenario: h.Scenario, Params: h.Params, From: from, To: to, Workers: h.Workers, Keep: h.Simctl.Counts != nil, Drawn: h.Drawn,
+		BlackBox: h.BlackBox, Known: h.Known, Simctl: hunt.Options{Known: h.Simctl.Known}, deciding: true}
 }
 
 func (h *Hunt) notef(format string, args ...any) {

@@ -16,7 +16,7 @@ import (
 	"distsim/sim"
 )
 
-// chase drives the session of a hunt, and keeps its report. That covers the seeds from From without gaps, up to To, to the
+// chase is the front end of a hunt in simctl, and keeps its report. That covers the seeds from From without gaps, up to To, to the
 // lowest failure, or to where time was up.
 type chase struct {
 	hunt        *Hunt
@@ -89,19 +89,12 @@ func (c *chase) run(ctx context.Context) {
 			<-saved
 		}()
 	}
-	for job := range c.session.Jobs() {
-		switch {
-		case job.Kind == hunt.Repeat:
-			c.repeat()
-		case c.hunt.Crew != nil:
-			c.delegate(ctx)
-		default:
-			c.runHere(ctx, job)
-		}
-		if c.err != nil || c.left || errors.Is(ctx.Err(), context.Canceled) {
-			break
-		}
+	seeds := func(job hunt.Job) { c.runHere(ctx, job) }
+	if c.hunt.Crew != nil {
+		seeds = func(hunt.Job) { c.delegate(ctx) }
 	}
+	aborted := func() bool { return c.err != nil || c.left || errors.Is(ctx.Err(), context.Canceled) }
+	c.session.Drive(hunt.Frontend{Seeds: seeds, Repeat: c.repeat, Aborted: aborted})
 }
 
 // runHere runs the seeds of a job.
@@ -204,7 +197,7 @@ func (c *chase) isNew(o outcome) bool {
 	return o.failure != nil && slices.ContainsFunc(c.session.Fresh(o.failure.result().Symptoms), hunt.Symptom.Violated)
 }
 
-// repeat carries out the job of that kind.
+// repeat runs the first seeds again, and lists one that takes another course as the first failure.
 func (c *chase) repeat() {
 	h := c.hunt
 	if h.Simctl.Notef != nil && c.session.RepeatIsCostly() {
