@@ -9,8 +9,8 @@ import (
 
 	"github.com/anishathalye/porcupine"
 
-	"distsim/internal/check/misuse"
 	"distsim/internal/check/visualize"
+	"distsim/internal/misuse"
 	"distsim/sim/history"
 )
 

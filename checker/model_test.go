@@ -13,8 +13,8 @@ import (
 	"github.com/anishathalye/porcupine"
 
 	"distsim/checker"
-	"distsim/internal/check/misuse"
 	"distsim/internal/check/visualize"
+	"distsim/internal/misuse"
 	"distsim/sim/history"
 	"distsim/testdata/generators/histories"
 )

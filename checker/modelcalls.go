@@ -9,7 +9,7 @@ import (
 	"runtime"
 	"strings"
 
-	"distsim/internal/check/misuse"
+	"distsim/internal/misuse"
 	"distsim/internal/self"
 	"distsim/sim/history"
 )

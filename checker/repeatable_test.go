@@ -10,7 +10,7 @@ import (
 
 	"distsim/checker"
 	"distsim/checker/spec"
-	"distsim/internal/check/misuse"
+	"distsim/internal/misuse"
 	"distsim/sim/history"
 )
 

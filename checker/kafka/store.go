@@ -7,7 +7,7 @@ import (
 	"slices"
 	"sort"
 
-	"distsim/internal/check/misuse"
+	"distsim/internal/misuse"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 )

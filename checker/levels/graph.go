@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"distsim/internal/check/misuse"
+	"distsim/internal/misuse"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 )

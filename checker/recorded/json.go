@@ -7,7 +7,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"distsim/internal/check/jepsen"
+	"distsim/internal/jepsen"
 )
 
 // object is an event as JSON has it. Values are read apart, as most are simple.

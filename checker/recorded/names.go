@@ -12,7 +12,7 @@ import (
 	"distsim/checker/levels"
 	"distsim/checker/service"
 	"distsim/checker/txn"
-	"distsim/internal/check/jepsen"
+	"distsim/internal/jepsen"
 	"distsim/internal/text/spelling"
 )
 

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"distsim/checker"
-	"distsim/internal/check/jepsen"
-	"distsim/internal/check/misuse"
+	"distsim/internal/jepsen"
+	"distsim/internal/misuse"
 	"distsim/sim/history"
 )
 

@@ -10,7 +10,7 @@ import (
 
 	"distsim/checker"
 	"distsim/internal/advice"
-	"distsim/internal/check/jepsen"
+	"distsim/internal/jepsen"
 	"distsim/internal/text/english"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"

@@ -12,9 +12,9 @@ import (
 	"distsim/checker/levels"
 	"distsim/checker/txn"
 	"distsim/internal/advice"
-	"distsim/internal/check/jepsen"
-	"distsim/internal/check/misuse"
+	"distsim/internal/jepsen"
 	"distsim/internal/lazyregexp"
+	"distsim/internal/misuse"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 )

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"distsim/internal/check/jepsen"
+	"distsim/internal/jepsen"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 )

@@ -7,8 +7,8 @@ import (
 
 	"distsim/checker"
 	"distsim/internal/advice"
-	"distsim/internal/check/misuse"
 	"distsim/internal/evidence"
+	"distsim/internal/misuse"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 )

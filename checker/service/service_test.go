@@ -12,7 +12,7 @@ import (
 
 	"distsim/checker"
 	"distsim/checker/service"
-	"distsim/internal/check/misuse"
+	"distsim/internal/misuse"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 )

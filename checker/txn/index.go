@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"distsim/internal/check/misuse"
+	"distsim/internal/misuse"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 )

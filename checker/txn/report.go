@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"distsim/checker"
-	"distsim/internal/check/misuse"
+	"distsim/internal/misuse"
 	"distsim/internal/text/english"
 	"distsim/sim/history"
 )

@@ -6,5 +6,5 @@
 //   - mistakes: the ways in which a user's nodes bypass the simulation, as a test finds them; cmd/simlint checks without a run
 //   - raftmirror: the invariants of Raft for any implementation
 //   - witness, falsified: whether a checker could have failed
-//   - safety, misuse, lookahead, jepsen, visualize: rules, errors, spellings and pictures that several checkers use
+//   - safety, lookahead, visualize: rules, records and pictures that several checkers use
 package check

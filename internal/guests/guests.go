@@ -1,8 +1,12 @@
 // Package guests tells the planners, the faults and the test drivers which nodes of a world are guests, without
 // adding names to package sim. It knows that before they boot.
 //
-// A guest is an unmodified program that runs as a node. The packages of this folder build and run guests for the
-// public package [distsim/sim/guest]. The main ones:
+// A guest is an unmodified program that runs as a node. This package answers the questions of package traits for
+// guests, and has the data that they share with the kernel and the stages. Packages guesttrace and observed read what
+// they have left in a trace and in their views.
+//
+// The other packages of this folder build and run guests for the public package [distsim/sim/guest]. Neither the kernel
+// nor a stage may import them. The main ones:
 //
 //   - build, overlay, rewrite: compile a Go program with a patched runtime
 //   - tracer, tracee: run any other program under ptrace
@@ -99,6 +103,9 @@ func NextRestartDelay(previous time.Duration) time.Duration {
 
 // HasImage reports whether the machine, which may be nil, runs a container image.
 func (m *Machine) HasImage() bool { return m != nil && len(m.Programs) > 0 && m.Programs[0].HasImage }
+
+// HasSockets reports whether the machine talks through sockets, and not through its standard streams.
+func (m *Machine) HasSockets() bool { return !m.Programs[0].Console }
 
 // Booted is when the machine last did; 0 if it never has.
 func (m *Machine) Booted() time.Duration {

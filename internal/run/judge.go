@@ -7,10 +7,10 @@ import (
 
 	"distsim/checker"
 	"distsim/faults"
-	"distsim/internal/check/misuse"
 	"distsim/internal/check/visualize"
 	"distsim/internal/evidence"
 	"distsim/internal/guests/guesttrace"
+	"distsim/internal/misuse"
 	"distsim/sim"
 )
 

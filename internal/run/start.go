@@ -76,7 +76,7 @@ func (t *attempt) aging() time.Duration {
 // mayListen lists the servers that are guests and can have sockets.
 func mayListen(w *sim.World) (servers []sim.NodeID) {
 	for _, m := range w.Internals().Guests() {
-		if id := sim.NodeID(m.ID); id.IsServer() && !m.Programs[0].Console {
+		if id := sim.NodeID(m.ID); id.IsServer() && m.HasSockets() {
 			servers = append(servers, id)
 		}
 	}

@@ -79,7 +79,7 @@ func (t *attempt) coverStart(c *Coverage, h []history.Op) {
 		}
 		return
 	}
-	if t.drawn || len(t.installed.Resolved()) > 0 || len(t.world.Internals().Guests()) == 0 {
+	if t.drawn || len(t.installed.Resolved()) > 0 || !t.world.Internals().Takes().Processes { // only those need time to start
 		return
 	}
 	first := slices.IndexFunc(h, func(op history.Op) bool { return op.Outcome == history.OK })

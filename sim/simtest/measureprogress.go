@@ -5,9 +5,9 @@ import (
 	"sync"
 	"time"
 
-	guestwords "distsim/internal/guests/words"
 	"distsim/internal/plan/settings"
 	"distsim/internal/text/phrase"
+	guestwords "distsim/internal/text/words"
 	"distsim/sim"
 	"distsim/sim/history"
 )

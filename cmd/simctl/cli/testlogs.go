@@ -10,9 +10,9 @@ import (
 	"distsim/internal/describe/activity"
 	"distsim/internal/describe/nodenames"
 	"distsim/internal/guests/guesttrace"
-	"distsim/internal/guests/words"
 	"distsim/internal/lazyregexp"
 	"distsim/internal/run"
+	"distsim/internal/text/words"
 	"distsim/sim"
 )
 

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"time"
 
-	"distsim/internal/guests/words"
 	"distsim/internal/plan/recovery"
 	"distsim/internal/text/english"
 	"distsim/internal/text/phrase"
+	"distsim/internal/text/words"
 	"distsim/sim"
 )
 

@@ -4,7 +4,7 @@ import (
 	"reflect"
 	"slices"
 
-	"distsim/internal/check/jepsen"
+	"distsim/internal/jepsen"
 	"distsim/sim/history/ops"
 )
 

@@ -9,7 +9,7 @@ import (
 
 	"distsim/checker"
 	"distsim/internal/check/falsified"
-	"distsim/internal/check/misuse"
+	"distsim/internal/misuse"
 	"distsim/sim/history"
 )
 

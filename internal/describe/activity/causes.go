@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"distsim/internal/describe/conns"
-	"distsim/internal/guests/words"
+	"distsim/internal/text/words"
 	"distsim/sim"
 )
 

@@ -5,9 +5,9 @@ import (
 	"strings"
 
 	"distsim/internal/guests/guesttrace"
-	"distsim/internal/guests/words"
 	"distsim/internal/lazyregexp"
 	"distsim/internal/text/phrase"
+	"distsim/internal/text/words"
 	"distsim/sim"
 )
 

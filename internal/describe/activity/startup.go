@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"distsim/internal/describe/faultindex"
-	"distsim/internal/guests/words"
 	"distsim/internal/lazyregexp"
+	"distsim/internal/text/words"
 	"distsim/sim"
 )
 

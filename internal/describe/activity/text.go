@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"distsim/internal/describe/conns"
-	"distsim/internal/guests/words"
 	"distsim/internal/text/phrase"
+	"distsim/internal/text/words"
 	"distsim/sim"
 )
 

@@ -2,7 +2,7 @@ package activity
 
 import (
 	"distsim/internal/describe/conns"
-	"distsim/internal/guests/words"
+	"distsim/internal/text/words"
 	"distsim/sim"
 )
 

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"distsim/internal/guests"
-	"distsim/internal/guests/words"
+	"distsim/internal/text/words"
 	"distsim/sim"
 )
 

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"distsim/internal/guests"
-	"distsim/internal/guests/words"
 	"distsim/internal/lazyregexp"
+	"distsim/internal/text/words"
 )
 
 // pair gives each request its reply, by the numbers of their parts.

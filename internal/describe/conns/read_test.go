@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"distsim/internal/guests"
-	"distsim/internal/guests/words"
+	"distsim/internal/text/words"
 	"distsim/sim"
 	"distsim/testdata/generators/tracetest"
 )

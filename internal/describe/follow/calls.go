@@ -8,9 +8,9 @@ import (
 
 	"distsim/internal/describe/activity"
 	"distsim/internal/describe/conns"
-	"distsim/internal/guests/words"
 	"distsim/internal/lazyregexp"
 	"distsim/internal/text/english"
+	"distsim/internal/text/words"
 	"distsim/sim"
 )
 

@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"distsim/internal/describe/conns"
-	"distsim/internal/guests/words"
 	"distsim/internal/lazyregexp"
+	"distsim/internal/text/words"
 	"distsim/sim"
 )
 

@@ -2,7 +2,7 @@ package follow
 
 import (
 	"distsim/internal/describe/activity"
-	"distsim/internal/guests/words"
+	"distsim/internal/text/words"
 	"distsim/sim"
 )
 

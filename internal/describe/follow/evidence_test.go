@@ -6,7 +6,7 @@ import (
 
 	"distsim/internal/describe/conns"
 	"distsim/internal/guests"
-	"distsim/internal/guests/words"
+	"distsim/internal/text/words"
 	"distsim/sim"
 	"distsim/testdata/generators/tracetest"
 )

@@ -7,7 +7,7 @@ import (
 
 	"distsim/internal/describe/activity"
 	"distsim/internal/describe/conns"
-	"distsim/internal/guests/words"
+	"distsim/internal/text/words"
 	"distsim/sim"
 )
 

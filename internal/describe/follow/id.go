@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"distsim/internal/guests/words"
+	"distsim/internal/text/words"
 	"distsim/sim"
 )
 

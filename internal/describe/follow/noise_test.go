@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"distsim/internal/describe/activity"
-	"distsim/internal/guests/words"
+	"distsim/internal/text/words"
 )
 
 func TestLinesOfEveryBootAreLeftOut(t *testing.T) {

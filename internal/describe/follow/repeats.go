@@ -4,8 +4,8 @@ import (
 	"fmt"
 
 	"distsim/internal/describe/conns"
-	"distsim/internal/guests/words"
 	"distsim/internal/text/phrase"
+	"distsim/internal/text/words"
 	"distsim/sim"
 )
 

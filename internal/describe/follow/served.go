@@ -8,8 +8,8 @@ import (
 
 	"distsim/internal/describe/activity"
 	"distsim/internal/describe/conns"
-	"distsim/internal/guests/words"
 	"distsim/internal/text/phrase"
+	"distsim/internal/text/words"
 	"distsim/sim"
 )
 

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"distsim/internal/describe/conns"
-	"distsim/internal/guests/words"
 	"distsim/internal/text/phrase"
+	"distsim/internal/text/words"
 	"distsim/sim"
 )
 

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"distsim/internal/describe/activity"
-	"distsim/internal/guests/words"
 	"distsim/internal/text/phrase"
+	"distsim/internal/text/words"
 	"distsim/sim"
 )
 

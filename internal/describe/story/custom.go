@@ -28,7 +28,7 @@ func (t *Teller) withRole(id sim.NodeID, seq uint64) string {
 func (t *Teller) standalone(name string) bool {
 	differs := func(s scene) bool { return s.role != "" && s.role != name }
 	hasOther := func(server sim.NodeID) bool { return slices.ContainsFunc(t.cast.scenes[server], differs) }
-	return t.guests && !slices.ContainsFunc(t.servers, hasOther)
+	return t.packets && !slices.ContainsFunc(t.servers, hasOther)
 }
 
 // sentAt is the record that sent the response to an operation. The operation must have one.

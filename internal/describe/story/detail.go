@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"distsim/internal/guests/words"
 	"distsim/internal/text/phrase"
+	"distsim/internal/text/words"
 	"distsim/sim"
 )
 
@@ -97,14 +97,14 @@ func (t *Teller) erased(boot *sim.Record) string {
 	if len(lost) == 0 {
 		return inBrief
 	}
-	if t.guests && len(lost) > phrase.MostErased {
+	if t.packets && len(lost) > phrase.MostErased {
 		t.sortByImportance(lost, boot)
 	}
 	if i := slices.IndexFunc(lost, needsOldSemantics); i >= phrase.MostErased {
 		lost[phrase.MostErased-1] = lost[i]
 	}
 	text := phrase.Erased(lost)
-	if t.guests {
+	if t.packets {
 		return systemCalls.Replace(text)
 	}
 	return text

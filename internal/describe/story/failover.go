@@ -43,7 +43,7 @@ func (t *Teller) workBegins() uint64 {
 func (t *Teller) article(leader sim.NodeID, seq uint64) string {
 	role := t.cast.at(leader, seq).role
 	leaders := slices.DeleteFunc(slices.Clone(t.servers), func(id sim.NodeID) bool { return t.cast.at(id, seq).role != role })
-	if t.guests && len(leaders) > 1 && t.hasGroups(leaders, seq) {
+	if t.packets && len(leaders) > 1 && t.hasGroups(leaders, seq) {
 		return "a"
 	}
 	return "the"
@@ -53,7 +53,7 @@ func (t *Teller) article(leader sim.NodeID, seq uint64) string {
 func (t *Teller) fleeting(boot *sim.Record) bool {
 	const booting = sim.Time(500 * time.Millisecond)
 	now := t.cast.at(boot.Node, t.recordAfter(boot.Seq, booting))
-	return t.guests && !now.leads()
+	return t.packets && !now.leads()
 }
 
 var lacksItem = lazyregexp.New(`^lost write: the final read, .*, lacks ("(?:[^"\\]|\\.)*"), although .*?(?: \(([\d,]+ items are lost)\))?$`)

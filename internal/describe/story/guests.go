@@ -9,7 +9,7 @@ import (
 
 	"distsim/internal/describe/causalslice"
 	"distsim/internal/guests/guesttrace"
-	"distsim/internal/guests/words"
+	"distsim/internal/text/words"
 	"distsim/sim"
 	"distsim/sim/history"
 )

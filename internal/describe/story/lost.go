@@ -65,7 +65,7 @@ func (t *Teller) lostForGood(until uint64) []moment {
 // isLost reports whether a record is of a message between servers that does not arrive.
 func (t *Teller) isLost(r *sim.Record) bool {
 	return r != nil && (r.Kind == sim.KindSend && r.Fate.Gone() || r.Kind == sim.KindMiss && r.Fate != sim.Late) &&
-		r.From().IsServer() && r.To().IsServer() && t.neverArrives(r) && !(t.guests && guesttrace.Noise(t.trace, r))
+		r.From().IsServer() && r.To().IsServer() && t.neverArrives(r) && !(t.packets && guesttrace.Noise(t.trace, r))
 }
 
 // neverArrives reports whether the message of a record is dropped, and no duplicate of it arrives.

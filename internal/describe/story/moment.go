@@ -11,11 +11,11 @@ import (
 	"distsim/internal/check/visualize"
 	"distsim/internal/describe/calls"
 	"distsim/internal/guests/guesttrace"
-	"distsim/internal/guests/words"
 	"distsim/internal/lazyregexp"
 	"distsim/internal/plan/faultkind"
 	"distsim/internal/text/english"
 	"distsim/internal/text/phrase"
+	"distsim/internal/text/words"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
@@ -55,7 +55,7 @@ func (t *Teller) event(seq uint64, subject string) moment {
 	if r.Kind == sim.KindBoot && r.Inc > 1 {
 		return t.restart(r, now)
 	}
-	if t.guests {
+	if t.packets {
 		return t.guestEvent(r, was, now, subject)
 	}
 	if line := t.logs[seq]; line != "" {
@@ -85,7 +85,7 @@ func (t *Teller) event(seq uint64, subject string) moment {
 // restart is a boot after the first, whatever the node was before it.
 func (t *Teller) restart(r *sim.Record, now belief) moment {
 	m := moment{seq: r.Seq, text: t.trigger(r), note: plain(t.logs[r.Seq])}
-	if t.guests {
+	if t.packets {
 		m.note = ""
 		if first := t.firstWords(r); first != nil {
 			m.note = "logs: " + words.Quote(first.Content, longestError)
@@ -136,7 +136,7 @@ func (t *Teller) rivals(id sim.NodeID, now belief, seq uint64) string {
 		}
 	}
 	switch {
-	case len(leaders) > 0 && !(t.guests && t.hasGroups(append(leaders, id), seq)):
+	case len(leaders) > 0 && !(t.packets && t.hasGroups(append(leaders, id), seq)):
 		return fmt.Sprintf("%s still %s it is the %s", phrase.AndNodes(leaders), english.Agree(len(leaders), "believes", "believe"), now.role)
 	case len(holders) > 0:
 		return fmt.Sprintf("%s %s not left it yet", phrase.AndNodes(holders), english.Agree(len(holders), "has", "have"))
@@ -162,9 +162,9 @@ var untitled = lazyregexp.New(`^port \d+→\d+, (\d+ B),`)
 func (t *Teller) quote(r *sim.Record) string {
 	name := phrase.Bare(t.trace.NameOf(&r.Core))
 	summary := cmp.Or(t.trace.At(r.Message()), r).Text
-	if i := strings.LastIndex(summary, " (port "); t.guests && i > 0 {
+	if i := strings.LastIndex(summary, " (port "); t.packets && i > 0 {
 		summary = words.ByLength(summary[:i])
-	} else if size := untitled.FindStringSubmatch(summary); t.guests && size != nil {
+	} else if size := untitled.FindStringSubmatch(summary); t.packets && size != nil {
 		summary = size[1]
 	}
 	words := plain(t.wall.In(summary))
@@ -172,7 +172,7 @@ func (t *Teller) quote(r *sim.Record) string {
 	switch {
 	case words == "" || words == "{}":
 		return name
-	case t.guests, name == "Request" || name == "Reply" || name == "Answer": // says nothing
+	case t.packets, name == "Request" || name == "Reply" || name == "Answer": // says nothing
 		return words
 	case end == 0 || !strings.ContainsAny((words + " ")[end:end+1], " ,:;(?!"):
 		return name + " " + words
@@ -193,7 +193,7 @@ func (t *Teller) operation(op history.Op) moment {
 		m.seq, m.text = op.Invoked, m.text+cmp.Or(t.answeredInVain(op), unsettled(op))
 	}
 	m.text = cmp.Or(transaction(op), m.text)
-	if t.guests && op.Note != "" { // the error of guest.Do
+	if t.packets && op.Note != "" { // the error of guest.Do
 		m.text = strings.Replace(m.text, noResponse, "has an unknown outcome", 1) + ": " + words.Quote(op.Note, 200)
 	}
 	if by := t.answeredBy(op); by != 0 {
@@ -220,7 +220,7 @@ const noResponse = "gets no response"
 
 // answeredInVain is what an operation of unknown outcome got if servers have responded to it; "" if none has.
 func (t *Teller) answeredInVain(op history.Op) string {
-	if t.guests || unsettled(op) != noResponse || t.trace.At(op.Invoked) == nil {
+	if t.packets || unsettled(op) != noResponse || t.trace.At(op.Invoked) == nil {
 		return ""
 	}
 	responses, took := 0, time.Duration(0)
@@ -274,7 +274,7 @@ func (t *Teller) answeredBy(op history.Op) sim.NodeID {
 	if r == nil {
 		return 0
 	}
-	if t.guests {
+	if t.packets {
 		return guesttrace.AnsweredBy(t.trace, r)
 	}
 	if d := t.trace.At(r.Cause); d != nil && d.Kind == sim.KindDeliver && d.Peer != d.Node {

@@ -15,7 +15,7 @@ import (
 func (t *Teller) replies(op history.Op) string {
 	end := t.trace.At(op.Returned)
 	last := t.request(t.trace.At(end.Cause), op.Invoked)
-	if last == nil || t.guests { // their packets are no requests and replies
+	if last == nil || t.packets { // their packets are no requests and replies
 		return ""
 	}
 	var from []sim.NodeID

@@ -92,7 +92,7 @@ func (t *Teller) failedElections(until uint64) []moment {
 		b := t.cast.at(id, until)
 		return b.leads() && !b.down && !b.paused
 	}
-	if t.guests || slices.ContainsFunc(t.servers, leads) {
+	if t.packets || slices.ContainsFunc(t.servers, leads) {
 		return nil
 	}
 	var starts []uint64 // the first candidacy of each term
@@ -166,7 +166,7 @@ func (t *Teller) repetition(v sim.Violation, explains bool) []moment {
 // undisturbed returns the timers of servers and the messages between them, from the last fault up to a violation.
 // Only before a liveness violation may operations end meanwhile. Guests have no such steps.
 func (t *Teller) undisturbed(v sim.Violation) (steps []*sim.Record) {
-	for r := t.trace.At(v.Seq); r != nil && !t.guests; r = t.trace.At(r.Seq - 1) {
+	for r := t.trace.At(v.Seq); r != nil && !t.packets; r = t.trace.At(r.Seq - 1) {
 		if r.Kind == sim.KindFault || r.Kind == sim.KindHeal || r.Kind == sim.KindReturn && !v.Stalled {
 			break
 		}

@@ -8,10 +8,10 @@ import (
 
 	"distsim/internal/describe/activity"
 	"distsim/internal/guests/guesttrace"
-	"distsim/internal/guests/words"
 	"distsim/internal/kernel/role"
 	"distsim/internal/text/english"
 	"distsim/internal/text/phrase"
+	"distsim/internal/text/words"
 	"distsim/sim"
 	"distsim/sim/history"
 )

@@ -65,7 +65,7 @@ func (t *Teller) retold(s service, v sim.Violation, named []history.Op, told []m
 	if s.anomaly == "two holders" || s.anomaly == "double grant" {
 		told[0].note = join2(t.operation(named[0]).note, fmt.Sprintf("%v has not released it", sim.Client(named[1].ID.Client)))
 	}
-	if s.work && !t.guests {
+	if s.work && !t.packets {
 		told = append(told, t.lastSteps(s, named, told[0].seq)...)
 	}
 	if s.anomaly == "overlapping id ranges" || s.anomaly == "id out of order" {

@@ -17,7 +17,7 @@ import (
 func (t *Teller) withSkew(told []moment) []moment {
 	end := slices.IndexFunc(told, func(m moment) bool { return m.impossible })
 	others := slices.DeleteFunc(slices.Clone(t.faults), (*fault).OnClock)
-	if end < 0 || t.guests || len(others) > fewFaults { // guests have lastFaults
+	if end < 0 || t.packets || len(others) > fewFaults { // guests have lastFaults
 		return told
 	}
 	groups := t.clockFaults(told[end].seq)

@@ -64,7 +64,7 @@ type Teller struct {
 	trace            *sim.Trace
 	servers, clients []sim.NodeID
 	machines         []string // the names of both
-	guests           bool     // some of them are guests
+	packets          bool     // the messages of the trace are packets, which say little; see traits.Evidence
 	index            *causalslice.Index
 	cast             *cast
 	faults           faultindex.Index
@@ -85,7 +85,7 @@ type Teller struct {
 func New(trace *sim.Trace, servers, clients []sim.NodeID) *Teller {
 	clients = guesttrace.Involved(trace, clients)
 	t := &Teller{trace: trace, servers: servers, clients: clients, machines: phrase.Nodes(slices.Concat(servers, clients)), index: causalslice.NewIndex(trace),
-		cast: newCast(trace), faults: faultindex.Of(trace), logs: map[uint64]string{}, guests: guesttrace.EvidenceOf(trace).Packets, consoles: guesttrace.HasConsoles(trace)}
+		cast: newCast(trace), faults: faultindex.Of(trace), logs: map[uint64]string{}, packets: guesttrace.EvidenceOf(trace).Packets, consoles: guesttrace.HasConsoles(trace)}
 	t.names = nodenames.Of(trace)
 	t.replicas = guesttrace.ReplicaChanges(trace)
 	t.wall = wallclock.Of(trace)
@@ -150,7 +150,7 @@ func (t *Teller) story(property, headline, detail string, moments []moment) *Sto
 // step is a moment without its map.
 func (t *Teller) step(m moment) Step {
 	longest := longestText
-	if t.guests { // its quotes are cut already, and a violation is told once and whole
+	if t.packets { // its quotes are cut already, and a violation is told once and whole
 		longest = longestOfGuests
 	}
 	m.text, m.note = t.wall.In(m.text), t.wall.In(m.note)

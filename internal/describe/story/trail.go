@@ -11,7 +11,7 @@ import (
 	"distsim/internal/describe/calls"
 	"distsim/internal/describe/follow"
 	"distsim/internal/guests/guesttrace"
-	"distsim/internal/guests/words"
+	"distsim/internal/text/words"
 	"distsim/sim"
 	"distsim/sim/history"
 )
@@ -19,7 +19,7 @@ import (
 // Trail follows the identifiers of a violation through the operations, log lines and messages of guests. It returns up to
 // n steps, the most telling first, without maps. The violation's own operations are not among them.
 func (t *Teller) Trail(v sim.Violation, ops []history.Op, n int) (steps []Step) {
-	if !t.guests {
+	if !t.packets {
 		return nil
 	}
 	v = t.withSubject(v, ops)
@@ -165,7 +165,7 @@ const longestError = 160
 
 // value is plain for the call or the result of an operation. That of a guest keeps its end, and the names of the violation.
 func (t *Teller) value(text string) string {
-	if t.guests {
+	if t.packets {
 		return words.Quote(text, longestPlain, t.keep...)
 	}
 	return plain(text)
@@ -184,7 +184,7 @@ func (t *Teller) toldWithRestart(r *sim.Record) bool {
 // reachedDespiteFailure is a server that has received a request which a guest sent during a failed operation, and
 // whose reply did not come before the failure; 0 if there is none.
 func (t *Teller) reachedDespiteFailure(op history.Op) sim.NodeID {
-	if !t.guests || op.Outcome != history.Failed {
+	if !t.packets || op.Outcome != history.Failed {
 		return 0
 	}
 	for _, e := range t.wholeRun() {

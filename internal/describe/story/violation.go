@@ -81,7 +81,7 @@ func (t *Teller) violation(v sim.Violation, ops []history.Op, most int) *Story {
 	}
 	v = t.withSubject(v, ops)
 	why := t.index.Slice(start)
-	if t.guests {
+	if t.packets {
 		return t.ofGuests(v, ops, most, why)
 	}
 	var moments []moment
@@ -207,7 +207,7 @@ func (t *Teller) takeovers(cast []witness) []moment {
 		}
 		m := t.event(since, "")
 		m.weight = takeover
-		if t.guests { // this replaces the step of withRestarts
+		if t.packets { // this replaces the step of withRestarts
 			m.note = cmp.Or(t.erased(t.trace.At(since)), m.note)
 		}
 		out = append(out, m)
@@ -223,5 +223,5 @@ func (t *Teller) takeovers(cast []witness) []moment {
 // isTakeover reports whether a machine that begins to lead at a record has not led since its first boot.
 func (t *Teller) isTakeover(seq uint64) bool {
 	r := t.trace.At(seq)
-	return r != nil && (r.Inc != 1 || r.Kind != sim.KindBoot && !(t.guests && getsReady(r)))
+	return r != nil && (r.Inc != 1 || r.Kind != sim.KindBoot && !(t.packets && getsReady(r)))
 }

@@ -20,7 +20,7 @@ func (t *Teller) wholeRun() []*activity.Event {
 
 // interrupted says what the one node that a fault stops was doing; "" if nothing, or if it is no guest.
 func (t *Teller) interrupted(f *fault) string {
-	if !t.guests || len(f.Nodes) != 1 || !faultkind.Is(f.Kind, faultkind.Interrupts) {
+	if !t.packets || len(f.Nodes) != 1 || !faultkind.Is(f.Kind, faultkind.Interrupts) {
 		return ""
 	}
 	return activity.Doing(t.trace, t.wholeRun(), f.Nodes[0], t.trace.At(f.Fault))

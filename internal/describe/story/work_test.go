@@ -64,7 +64,7 @@ func TestTwoHoldersAreFollowedPastTheSecondGrant(t *testing.T) {
 func TestALoneGuestHasNoRoleToTell(t *testing.T) {
 	n1, n2 := sim.Server(1), sim.Server(2)
 	for other, want := range map[string]bool{"": true, "primary": true, "replica": false} {
-		teller := &Teller{guests: true, servers: []sim.NodeID{n1, n2}}
+		teller := &Teller{packets: true, servers: []sim.NodeID{n1, n2}}
 		teller.cast = &cast{scenes: map[sim.NodeID][]scene{n1: {{1, belief{role: "primary"}}}, n2: {{2, belief{role: other}}}}}
 		if got := teller.standalone("primary"); got != want {
 			t.Errorf("beside a server with the role %q: got %v", other, got)
@@ -85,7 +85,7 @@ func TestWhichFaultsInterruptAGuest(t *testing.T) {
 			nodes := tracetest.Either(given("it is on one node"), []sim.NodeID{n1}, []sim.NodeID{n1, n2})
 			s.Fault(tracetest.Either(given("it interrupts"), kind, "partition"), nodes...)
 			teller := New(s.Trace(), []sim.NodeID{n1, n2}, nil)
-			teller.guests = given("the node is a guest")
+			teller.packets = given("the node is a guest")
 			return teller.interrupted(teller.faults[0])
 		})
 	}

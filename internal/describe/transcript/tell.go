@@ -39,20 +39,20 @@ type page interface {
 
 // teller walks through a trace and decides what becomes a line.
 type teller struct {
-	t       *sim.Trace
-	o       *Options
-	cluster *cluster
-	clocks  *wallclock.Clocks
-	page    page
-	phrase  func(r *sim.Record) string // what a step did, in the page's manner
-	fold    fold
-	boots   []sim.NodeID // first boots not told yet
-	booted  sim.Time
-	now     sim.Time
-	told    map[uint64]bool
-	tally   tally
-	guests  bool     // the run has some
-	short   []string // of t.Names
+	t         *sim.Trace
+	o         *Options
+	cluster   *cluster
+	clocks    *wallclock.Clocks
+	page      page
+	phrase    func(r *sim.Record) string // what a step did, in the page's manner
+	fold      fold
+	boots     []sim.NodeID // first boots not told yet
+	booted    sim.Time
+	now       sim.Time
+	told      map[uint64]bool
+	tally     tally
+	transport bool     // the trace lacks the protocol's own messages; see traits.Evidence
+	short     []string // of t.Names
 }
 
 func (t *teller) tell() {
@@ -94,7 +94,7 @@ func (t *teller) record(r *sim.Record) {
 		t.booted = r.At
 		return
 	}
-	if t.guests && len(t.o.news(r)) == 0 && guesttrace.Noise(t.t, r) {
+	if t.transport && len(t.o.news(r)) == 0 && guesttrace.Noise(t.t, r) {
 		t.tally.noise(r)
 		return
 	}
@@ -128,7 +128,7 @@ func (t *teller) rest(r *sim.Record) {
 	case isBanner(r.Kind):
 		t.flush()
 		t.put(bannerLine, r, banner(r))
-	case r.Kind == sim.KindLog && t.guests:
+	case r.Kind == sim.KindLog && t.transport:
 		t.put(stepLine, r, fmt.Sprintf("%v logs: %s", r.Node, phrase.Cut(phrase.Printable(guesttrace.Message(r.Text)), 3*longest)))
 	case r.Kind == sim.KindLog: // "n1: …" is a timer here
 		t.put(stepLine, r, fmt.Sprintf("%v logs: %s", r.Node, t.event(r).Action()))
@@ -210,7 +210,7 @@ func (t *teller) companions(r *sim.Record) []*sim.Record {
 func (t *teller) answer(r *sim.Record) string {
 	text := t.event(r).Text
 	var by sim.NodeID
-	if t.guests {
+	if t.transport {
 		by = guesttrace.AnsweredBy(t.t, r)
 	} else if step := t.t.At(r.Cause); step != nil && step.Kind == sim.KindDeliver {
 		by = step.Peer
@@ -224,7 +224,7 @@ func (t *teller) answer(r *sim.Record) string {
 // hear tells the end of an operation. The error of a guest's gets a line of its own, as the column is too narrow.
 func (t *teller) hear(r *sim.Record) {
 	bare, why := *r, ""
-	if t.guests {
+	if t.transport {
 		bare.Text, why = guesttrace.CutError(r.Text)
 	}
 	t.put(hearLine, r, t.answer(&bare))

@@ -89,7 +89,7 @@ func tell(w io.Writer, t *sim.Trace, o Options, inWords bool) error {
 	}
 	o = o.withDefaults()
 	out := bufio.NewWriter(w)
-	teller := &teller{t: t, o: &o, cluster: survey(t, o.Nodes), clocks: wallclock.Of(t), told: map[uint64]bool{}, guests: !guesttrace.EvidenceOf(t).Messages}
+	teller := &teller{t: t, o: &o, cluster: survey(t, o.Nodes), clocks: wallclock.Of(t), told: map[uint64]bool{}, transport: !guesttrace.EvidenceOf(t).Messages}
 	if inWords {
 		teller.page, teller.phrase = &prose{out, &o}, teller.sentence
 	} else {

@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"distsim/internal/describe/conns"
-	"distsim/internal/guests/words"
 	"distsim/internal/lazyregexp"
 	"distsim/internal/text/phrase"
+	"distsim/internal/text/words"
 	"distsim/sim"
 )
 

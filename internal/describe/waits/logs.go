@@ -6,8 +6,8 @@ import (
 	"distsim/internal/describe/activity"
 	"distsim/internal/describe/faultindex"
 	"distsim/internal/evidence"
-	"distsim/internal/guests/words"
 	"distsim/internal/text/phrase"
+	"distsim/internal/text/words"
 	"distsim/sim"
 )
 

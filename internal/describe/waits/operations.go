@@ -9,8 +9,8 @@ import (
 	"distsim/internal/evidence"
 	"distsim/internal/guests"
 	"distsim/internal/guests/guesttrace"
-	"distsim/internal/guests/words"
 	"distsim/internal/text/phrase"
+	"distsim/internal/text/words"
 	"distsim/sim"
 )
 

@@ -5,7 +5,7 @@ import (
 
 	"distsim/internal/describe/activity"
 	"distsim/internal/evidence"
-	"distsim/internal/guests/words"
+	"distsim/internal/text/words"
 	"distsim/sim"
 )
 

@@ -11,8 +11,8 @@ import (
 	"distsim/internal/describe/faultindex"
 	"distsim/internal/evidence"
 	"distsim/internal/guests"
-	"distsim/internal/guests/words"
 	"distsim/internal/text/phrase"
+	"distsim/internal/text/words"
 	"distsim/sim"
 )
 

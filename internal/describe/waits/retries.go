@@ -10,9 +10,9 @@ import (
 	"distsim/internal/describe/faultindex"
 	"distsim/internal/evidence"
 	"distsim/internal/guests"
-	"distsim/internal/guests/words"
 	"distsim/internal/lazyregexp"
 	"distsim/internal/text/phrase"
+	"distsim/internal/text/words"
 	"distsim/sim"
 )
 

@@ -13,9 +13,9 @@ import (
 	"distsim/internal/evidence"
 	"distsim/internal/guests"
 	"distsim/internal/guests/guesttrace"
-	"distsim/internal/guests/words"
 	"distsim/internal/lazyregexp"
 	"distsim/internal/text/phrase"
+	"distsim/internal/text/words"
 	"distsim/sim"
 )
 

@@ -53,9 +53,14 @@ const (
 	files      = internal + "files"
 	lazyRegexp = internal + "lazyregexp"
 	semantics  = internal + "semantics"
+	traits     = internal + "traits"
+	jepsen     = internal + "jepsen"
+	misuse     = internal + "misuse"
 	testCache  = internal + "testcache"
 
 	guestTypes = internal + "guests"
+	guestTrace = internal + "guests/guesttrace"
+	guestViews = internal + "guests/observed"
 	bootCache  = internal + "guests/checkpoints"
 	checkpoint = internal + "guests/checkpoint"
 	oci        = internal + "guests/oci"
@@ -84,21 +89,24 @@ func Design() Rules {
 			{own + "cmd/...", own + "cmd/...", "users of a library package would download what the commands need"},
 		},
 		Reach: []Reach{
-			{own + "sim", []string{"std", own + "sim", history, kernel, text, guestTypes, advice, doubts, evidence, semantics},
+			{own + "sim", []string{"std", own + "sim", history, kernel, text, traits, guestTypes, advice, doubts, evidence, semantics},
 				"whoever imports sim compiles only the standard library"},
 		},
 	}
 }
 
-// belowStages is what every stage may import.
+// belowStages is what every stage may import. Of guests that is only what describes them, and not what builds or runs them.
 func belowStages() []string {
-	return []string{"std", own + "sim", history, kernel, guests, text, resources, advice, atomicFile, child, goList, evidence, lazyRegexp, semantics}
+	return []string{
+		"std", own + "sim", history, kernel, traits, guestTypes, guestTrace, guestViews,
+		text, resources, advice, atomicFile, child, goList, evidence, jepsen, lazyRegexp, misuse, semantics,
+	}
 }
 
 // stageArrows lets each stage import itself and the stages before it. Package faults is the public part of the stage
 // plan, and package checker that of check.
 func stageArrows() (arrows []Arrow) {
-	allowed := belowStages()
+	allowed, beforeHunt := belowStages(), []string(nil)
 	for _, stage := range [][]string{
 		{plan, own + "faults"},
 		{check, own + "checker/...", porcupine},
@@ -109,12 +117,14 @@ func stageArrows() (arrows []Arrow) {
 		{report},
 		{hunt, own + "sim/explore", own + "nodes/client"},
 	} {
-		allowed = slices.Concat(allowed, stage)
+		allowed, beforeHunt = slices.Concat(allowed, stage), allowed
 		arrows = append(arrows, Arrow{stage[0], allowed, "a stage imports only the stages before it, and knows no protocol"})
 	}
 	return append(arrows,
 		Arrow{planFile, append(belowStages(), own+"faults", plan, yaml),
 			"only the codec sees YAML"},
+		Arrow{internal + "report/cause", append(slices.Clip(beforeHunt), internal+"guests/system/wire"),
+			"stacks of handlers and of guests need the same list of standard packages"},
 		Arrow{faultKind, []string{"std"},
 			"checkers and readers of traces ask it too, and know no faults"},
 		Arrow{safety, []string{"std", text},
@@ -129,13 +139,13 @@ func publicArrows() []Arrow {
 	return []Arrow{
 		{history, []string{"std", history, text},
 			"a history is data that any checker can read"},
-		{own + "sim", []string{"std", own + "sim/history", kernel, text, guestTypes, advice, evidence, semantics},
+		{own + "sim", []string{"std", own + "sim/history", kernel, text, traits, guestTypes, advice, evidence, semantics},
 			"the kernel knows no protocol, fault or checker"},
 		{own + "sim/examples/...", []string{"std"},
 			"it has only tests"},
 		{own + "sim/explore", []string{"std", own + "sim", text},
 			"which runs there are is a matter of decisions alone"},
-		{own + "sim/guest/...", append(belowStages(), own+"sim/guest/...", unix),
+		{own + "sim/guest/...", append(belowStages(), guests, own+"sim/guest/...", unix),
 			"a guest is a node like any other, and does not know how it is tested"},
 		{own + "sim/simtest/...", slices.Concat(allStages, []string{own + "sim/simtest/...", own + "internal/...", porcupine, rapid}),
 			"simtest drives any protocol, so it knows none"},
@@ -145,7 +155,7 @@ func publicArrows() []Arrow {
 			"a bug in a server must not hide in the checker that judges it"},
 		{own + "scenarios/...", slices.Concat(allStages, []string{own + "sim/explore", own + "nodes/...", own + "scenarios/..."}),
 			"scenarios put the parts together, and leave presentation to cmd"},
-		{own + "scenarios/protocoltest", slices.Concat(allStages, []string{own + "sim/simtest", own + "nodes/...", own + "scenarios/internal/kit"}),
+		{own + "scenarios/protocoltest", slices.Concat(allStages, []string{own + "sim/simtest", internal + "guests/operations", own + "nodes/...", own + "scenarios/internal/kit"}),
 			"it gives the parts of three scenarios to a user's go test"},
 		{own + "scenarios/internal/...", slices.Concat(allStages, []string{own + "sim/explore", own + "nodes/...", own + "scenarios/internal/kit"}),
 			"what families share is in kit"},
@@ -162,7 +172,11 @@ func internalArrows() []Arrow {
 			"files from elsewhere come in any encoding"},
 		{internal + "text/phrase", []string{"std", text, own + "sim"},
 			"an event reads the same in every report"},
-		{kernel, []string{"std", kernel, history, text, guestTypes, advice, evidence, semantics},
+		{internal + "text/words", []string{"std", text, lazyRegexp, own + "sim"},
+			"a log line reads the same in every report"},
+		{jepsen, []string{"std", text, history},
+			"checkers and guests read the same lines of a history"},
+		{kernel, []string{"std", kernel, history, text, traits, guestTypes, advice, evidence, semantics},
 			"package sim imports it"},
 		{resources, []string{"std", resources, evidence},
 			"it bounds time and memory, and knows nothing of runs"},
@@ -193,7 +207,7 @@ func internalArrows() []Arrow {
 
 func guestArrows() []Arrow {
 	return []Arrow{
-		{guests, append(belowStages(), testCache, internal+"check/jepsen", internal+"check/misuse", unix),
+		{guests, append(belowStages(), guests, testCache, unix),
 			"what is known of guests does not depend on how they are tested"},
 		{system, []string{"std", semantics, system},
 			"it becomes a part of a guest's standard library"},
@@ -207,7 +221,7 @@ func guestArrows() []Arrow {
 			"it records what is done to real processes, whatever that means"},
 		{rootfs, []string{"std"},
 			"every tracer imports it"},
-		{oci, []string{"std", internal + "guests/container", rootfs, atomicFile, child, text, registry, "github.com/gofrs/flock"},
+		{oci, []string{"std", guestTypes, internal + "guests/container", rootfs, atomicFile, child, text, registry, "github.com/gofrs/flock"},
 			"it knows images, and no simulation"},
 	}
 }

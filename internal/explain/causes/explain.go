@@ -80,7 +80,7 @@ func (e *explainer) explain() *Explanation {
 	detail := names.In(e.finding.Detail)
 	out := &Explanation{Property: e.finding.Property, Headline: detail, Promise: story.Promise(e.finding.Property), Detail: detail,
 		Size: Size{len(e.result.Servers), len(e.result.Clients), len(e.plan.Faults) + len(e.plan.Overrides), e.operations(), e.records()}, Plan: e.plan}
-	out.guests = e.result.Evidence().Packets
+	out.packets = e.result.Evidence().Packets
 	e.explainOutline(out)
 	if out.Nearest != nil {
 		names.Replace(&out.Nearest.Text)

@@ -54,7 +54,7 @@ type Explanation struct {
 	Plan faults.Plan `json:"-"` // of the run that is explained
 	Runs int         `json:"runs"`
 
-	guests bool // with sockets
+	packets bool // the messages of the trace are packets, which say little; see traits.Evidence
 }
 
 // Size is how much happened until the promise was broken.

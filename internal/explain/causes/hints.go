@@ -41,7 +41,7 @@ func (x *Explanation) hints() []UnusualStep {
 	if x.Unusual == nil {
 		return nil
 	}
-	if !x.guests {
+	if !x.packets {
 		return x.Unusual.Hints
 	}
 	return slices.DeleteFunc(slices.Clone(x.Unusual.Steps), func(u UnusualStep) bool {
@@ -74,7 +74,7 @@ func (x *Explanation) Hints(width int) string {
 func (x *Explanation) hintText(s UnusualStep) string {
 	const room = 100 // characters
 	row, ok := x.Account.StepAt(s.Record)
-	if x.guests {
+	if x.packets {
 		return s.Text + " (" + s.Reason + ")"
 	}
 	if !ok {

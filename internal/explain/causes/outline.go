@@ -18,13 +18,13 @@ import (
 func (e *explainer) explainOutline(out *Explanation) {
 	const share = 4 // of the budget
 	budget := e.o.Budget/share + 1
-	if out.guests {
+	if out.packets {
 		budget = max(e.o.Budget, reruns.ForFaults)
 	}
 	counted := reduce.Subject{Run: func(p faults.Plan, o run.Options) (*run.Result, error) {
 		e.runs += boolean(o.Observer == nil)
 		r, err := e.subject.Run(p, o)
-		if err == nil && out.guests {
+		if err == nil && out.packets {
 			e.spent += r.Work()
 		}
 		return r, err
@@ -40,21 +40,21 @@ func (e *explainer) explainOutline(out *Explanation) {
 	if out.Account != nil {
 		out.Size.Faults = out.Account.Faults
 	}
-	if out.guests {
+	if out.packets {
 		injected := len(e.injected())
 		out.Size.Faults, out.IdleFaults = injected+len(e.plan.Overrides), len(e.plan.Faults)-injected
 		out.appendix = guesttrace.Appendix(e.trace, e.finding.Seq)
 	}
 	e.takeSteps(told.Steps)
 	if !e.o.TextOnly {
-		e.without(func(f *fact) bool { return f.planned || !out.guests }) // TCP resends what a rerun drops
+		e.without(func(f *fact) bool { return f.planned || !out.packets }) // TCP resends what a rerun drops
 	}
 	slices.SortFunc(e.facts, func(a, b fact) int { return byTime(&a, &b) })
 	for _, f := range e.facts {
-		f.Fault = f.Fault || out.guests && f.like == "fault"
+		f.Fault = f.Fault || out.packets && f.like == "fault"
 		out.Steps = append(out.Steps, f.Step)
 	}
-	if !e.o.TextOnly && !(out.guests && e.o.NoRates) {
+	if !e.o.TextOnly && !(out.packets && e.o.NoRates) {
 		const seedsShare = 18 // of the remaining budget
 		out.Seeds = e.otherSeeds(e.affordable(seedsShare))
 		out.NoReturn = e.foresee(out.Steps, e.affordable(len(out.Steps)))

@@ -28,7 +28,7 @@ func (b *builder) addFaults() {
 		}
 		text, note := b.teller.Event(record, b.finding.Subject)
 		note = joined(b.skew(f), note, b.prolonged(f))
-		if !b.sockets { // their restarts say what was erased
+		if !b.packets { // their restarts say what was erased
 			note = joined(note, b.dropped(f), b.erased(f))
 		}
 		b.addFault(record, f.Effect(), text, joined(note, others[record]))
@@ -216,10 +216,10 @@ func (b *builder) addRestarts(f *faultindex.Fault) {
 // restartNote says what a node logs and lacks at its restart. Of a guest it also says what the crash has erased.
 func (b *builder) restartNote(boot *sim.Record) string {
 	_, note := b.teller.Event(boot.Seq, b.finding.Subject)
-	if b.sockets {
+	if b.packets {
 		note = b.teller.RestartNote(boot.Seq, b.finding.Subject)
 	}
-	if b.sockets && strings.Contains(note, "it has lost ") { // in the terms of Raft
+	if b.packets && strings.Contains(note, "it has lost ") { // in the terms of Raft
 		return note
 	}
 	return joined(note, b.losses(boot))
@@ -237,7 +237,7 @@ func (b *builder) losses(boot *sim.Record) string {
 // addDelayed has rows for the first messages that a fault has held back or repeated, if they change their receivers.
 func (b *builder) addDelayed(f *faultindex.Fault) {
 	const most = 2
-	if !faultkind.Is(f.Kind, faultkind.HoldsBack) || b.sockets {
+	if !faultkind.Is(f.Kind, faultkind.HoldsBack) || b.packets {
 		return
 	}
 	shown := 0

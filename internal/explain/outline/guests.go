@@ -12,8 +12,8 @@ import (
 	"distsim/internal/describe/follow"
 	"distsim/internal/describe/story"
 	"distsim/internal/guests/guesttrace"
-	"distsim/internal/guests/words"
 	"distsim/internal/lazyregexp"
+	"distsim/internal/text/words"
 	"distsim/sim"
 	"distsim/sim/history"
 )
@@ -171,7 +171,7 @@ func namesItem(text, item string) bool {
 func (b *builder) isAboutOtherItem(s story.Step) bool {
 	text := s.Text + " " + s.Note
 	isFault := slices.ContainsFunc(b.faults, func(f *faultindex.Fault) bool { return f.IsAt(s.Record) })
-	if !b.sockets || b.isNamed(s) || isFault || b.mentionsItem(text) {
+	if !b.packets || b.isNamed(s) || isFault || b.mentionsItem(text) {
 		return false
 	}
 	if ops := b.finding.Ops; len(ops) > 0 && ops[0].Invoked < s.Record && s.Record < ops[0].Returned {
@@ -188,7 +188,7 @@ func (b *builder) namesOtherItem(text string) bool {
 // before a race. What the first of two holders does next may be the defect, so its calls and log lines stay.
 func (b *builder) isBystander(s story.Step) bool {
 	named, ends := b.finding.Ops, b.trace.At(s.Record).Kind == sim.KindReturn
-	if !b.sockets || b.isNamed(s) {
+	if !b.packets || b.isNamed(s) {
 		return false
 	}
 	if len(named) == 0 && s.AtNS == b.end().AtNS && b.trace.At(s.Record).Kind == sim.KindSend && strings.HasPrefix(s.Note, "it arrives at ") {

@@ -24,7 +24,7 @@ func TestRowsAboutOtherItems(t *testing.T) {
 		{"k1\xff", "k2\xff", "n1 receives k2\xff", true},
 	} {
 		calls := []history.Op{{Asked: `atomic("` + c.item + `")`}, {Asked: `atomic("` + c.other + `",n1)`}, {Asked: "decisions(n2)"}}
-		b := &builder{sockets: true, trace: &sim.Trace{}, finding: &run.Finding{}, result: &run.Result{Operations: calls}}
+		b := &builder{packets: true, trace: &sim.Trace{}, finding: &run.Finding{}, result: &run.Result{Operations: calls}}
 		b.finding.Subject = c.item
 		if got := b.isAboutOtherItem(story.Step{Record: 1, Text: c.row}); got != c.leftOut {
 			t.Errorf("with the items %q and %q, %q is left out: %t", c.item, c.other, c.row, got)
@@ -40,7 +40,7 @@ func TestHintsAboutOtherItems(t *testing.T) {
 		{Text: "n1 logged its last error: c1.3 has failed", Hint: true},
 	}
 	for anomaly, want := range map[string]int{"": 3, "missing compensation": 2} {
-		b := &builder{sockets: true, finding: &run.Finding{}, result: &run.Result{Operations: calls}}
+		b := &builder{packets: true, finding: &run.Finding{}, result: &run.Result{Operations: calls}}
 		b.finding.Subject, b.finding.Evidence.Anomaly = "c1.3", anomaly
 		if got := b.withoutOtherItems(waits); len(got) != want || got[len(got)-1].Text != waits[2].Text {
 			t.Errorf("with the anomaly %q: got %v, want %d waits", anomaly, got, want)

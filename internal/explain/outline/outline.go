@@ -58,7 +58,7 @@ func Of(s reduce.Subject, r *run.Result, property string, o Options) *story.Stor
 		return nil
 	}
 	b := &builder{
-		sockets: r.Evidence().Packets, subject: s, result: r, finding: r.Properties[at].Finding, trace: r.Trace, summary: stories[i],
+		packets: r.Evidence().Packets, subject: s, result: r, finding: r.Properties[at].Finding, trace: r.Trace, summary: stories[i],
 		teller: story.New(r.Trace, r.Servers, r.Clients), names: nodenames.Of(r.Trace), clocks: wallclock.Of(r.Trace),
 	}
 	b.faults = b.teller.Faults()
@@ -93,7 +93,7 @@ type builder struct {
 	values  values.Result
 	stall   *stall          // nil unless nodes of the user's own have stalled
 	grant   []follow.Remark // of guests: see unreadGrant
-	sockets bool            // the messages of the trace are packets, which say little
+	packets bool            // the messages of the trace are packets, which say little; see traits.Evidence
 
 	last  uint64 // the record that completes the violation
 	needs needs
@@ -134,7 +134,7 @@ func (b *builder) steps() []story.Step {
 		steps = append(steps, r.Step)
 	}
 	slices.SortFunc(steps, func(x, y story.Step) int { return cmp.Compare(x.Record, y.Record) })
-	if b.sockets {
+	if b.packets {
 		steps = b.withoutRepeats(steps)
 	}
 	for i := range steps {
@@ -144,7 +144,7 @@ func (b *builder) steps() []story.Step {
 	if b.needs.tested {
 		end.Clocks = b.clocksAt(end)
 	}
-	if r := b.trace.At(end.Record); b.teller.Belated(r.Seq) && b.finding.Verdict != checker.Stalled && !b.sockets {
+	if r := b.trace.At(end.Record); b.teller.Belated(r.Seq) && b.finding.Verdict != checker.Stalled && !b.packets {
 		end.Note = joined(end.Note, b.journey(r))
 	}
 	end.Note = cmp.Or(joined(end.Note, b.lag()), b.lastChanges())
@@ -163,7 +163,7 @@ func (b *builder) add(record uint64, text, note string, rank rank) {
 
 func (b *builder) addStep(s story.Step, rank rank) {
 	s.Fault = false
-	if r := b.trace.At(s.Record); b.sockets && r.Kind == sim.KindBoot && r.Inc > 1 {
+	if r := b.trace.At(s.Record); b.packets && r.Kind == sim.KindBoot && r.Inc > 1 {
 		s.Note = b.restartNote(r)
 	}
 	i := slices.IndexFunc(b.rows, func(r row) bool { return r.Record == s.Record })

@@ -45,7 +45,7 @@ func (b *builder) collect() {
 
 // prepare finds out what several sources need, and returns the audience of the run.
 func (b *builder) prepare() audience {
-	if b.sockets {
+	if b.packets {
 		v := b.finding.Violation
 		v.Stalled = b.finding.Verdict == checker.Stalled
 		b.teller.Violation(v, b.finding.Ops) // the teller then knows which words to keep, and which losses do not matter

@@ -7,12 +7,12 @@ import (
 	"slices"
 	"strings"
 
-	"distsim/internal/check/jepsen"
-	"distsim/internal/check/misuse"
 	"distsim/internal/doubt"
 	"distsim/internal/guests"
 	"distsim/internal/guests/note"
 	"distsim/internal/guests/system/wire"
+	"distsim/internal/jepsen"
+	"distsim/internal/misuse"
 	"distsim/sim/history"
 )
 

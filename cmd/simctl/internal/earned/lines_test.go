@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"distsim/internal/check/jepsen"
+	"distsim/internal/jepsen"
 	"distsim/sim/history"
 )
 

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"distsim/checker/spec"
-	workloads "distsim/internal/check/jepsen"
+	workloads "distsim/internal/jepsen"
 	"distsim/internal/report/historypage"
 	"distsim/nodes/snowflake"
 	"distsim/sim/history"

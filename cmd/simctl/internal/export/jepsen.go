@@ -6,7 +6,7 @@ import (
 	"io"
 	"slices"
 
-	workloads "distsim/internal/check/jepsen"
+	workloads "distsim/internal/jepsen"
 	"distsim/internal/run"
 	"distsim/sim"
 	"distsim/sim/history"

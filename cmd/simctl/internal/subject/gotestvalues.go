@@ -2,7 +2,7 @@ package subject
 
 import (
 	"distsim/checker/spec"
-	"distsim/internal/check/jepsen"
+	"distsim/internal/jepsen"
 	"distsim/internal/run"
 	"distsim/nodes/snowflake"
 	"distsim/sim/history/ops"

@@ -99,7 +99,7 @@ func installationOf(w *sim.World) (work uint64) {
 
 func nativeWorkOf(w *sim.World) (work uint64) {
 	for _, m := range w.Internals().Guests() {
-		if m.Native() && !m.Programs[0].Console {
+		if m.Native() && m.HasSockets() {
 			work += m.Work
 		}
 	}
