@@ -28,7 +28,7 @@ var (
 		"internal/text/english", "internal/shrink",
 	}
 	outside = []string{
-		"sim/simtest", "sim/guest", "internal/shrink/reduce", "internal/shrink/minimize",
+		"sim/simtest", "sim/guest", "internal/shrink/reduce", "internal/shrink/reorder",
 		"internal/kernel/names", "internal/plan/matrix", "internal/plan/recovery", "internal/plan/schedule",
 	}
 )

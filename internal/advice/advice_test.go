@@ -15,7 +15,7 @@ import (
 
 // adviceSources have the texts that the runs of a Compose project can print.
 var adviceSources = []string{
-	"sim/*.go", "internal/run/*.go", "internal/explain/causes/*.go", "checker/*.go", "checker/service/result.go", "internal/describe/story/*.go",
+	"sim/*.go", "internal/run/*.go", "internal/explain/counterfactual/*.go", "checker/*.go", "checker/service/result.go", "internal/describe/story/*.go",
 	"sim/guest/image.go", "internal/guests/disk/*.go", "internal/guests/host/*.go", "internal/guests/mounts/*.go", "internal/guests/tracer/main.go",
 	"internal/hunt/*.go", "sim/simtest/coverage.go", "sim/simtest/untested.go", "sim/simtest/message.go", "sim/simtest/outcome.go",
 }

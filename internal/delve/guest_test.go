@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/internal/explain/causes"
+	"distsim/internal/explain/counterfactual"
 	"distsim/internal/guests"
 	"distsim/sim"
 )
@@ -27,7 +27,7 @@ func TestOnlyGoGuestsAreDebugged(t *testing.T) {
 			t.Errorf("record %d: %s, want %s", record, got, want)
 		}
 	}
-	why := &causes.Explanation{Unusual: &causes.Unusual{Steps: []causes.UnusualStep{{Record: native}, {Record: ofGo}}}}
+	why := &counterfactual.Explanation{Unusual: &counterfactual.Unusual{Steps: []counterfactual.UnusualStep{{Record: native}, {Record: ofGo}}}}
 	if got := Explained(r, why); got != ofGo {
 		t.Errorf("the chosen record is %d, want %d", got, ofGo)
 	}

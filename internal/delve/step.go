@@ -7,14 +7,14 @@ import (
 	"strconv"
 	"strings"
 
-	"distsim/internal/explain/causes"
+	"distsim/internal/explain/counterfactual"
 	"distsim/internal/run"
 	"distsim/sim"
 )
 
 // Explained returns the record that begins the step to debug in an explained run: the step that panics, or the
 // most unusual one, or else that of the violation. It returns 0 if there is none.
-func Explained(r *run.Result, why *causes.Explanation) uint64 {
+func Explained(r *run.Result, why *counterfactual.Explanation) uint64 {
 	if u := why.Unusual; u != nil && why.Property != "panic" {
 		for _, s := range u.Steps {
 			if r.Evidence().Memory || InGuest(r, s.Record) {

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/internal/explain/causes"
+	"distsim/internal/explain/counterfactual"
 	"distsim/internal/run"
 	"distsim/sim"
 	"distsim/sim/history"
@@ -65,13 +65,13 @@ func TestChosenStep(t *testing.T) {
 		run.Finding{Violation: sim.Violation{Property: "at the end"}},
 		run.Finding{Violation: sim.Violation{Property: run.HangProperty, Seq: atC1}})
 	for property, want := range map[string]uint64{"panic": atC1, "history": atN1, "invariant": atN1, "at the end": atN2, run.HangProperty: 0, "holds": 0} {
-		if got := Explained(r, &causes.Explanation{Property: property, Unusual: &causes.Unusual{}}); got != want {
+		if got := Explained(r, &counterfactual.Explanation{Property: property, Unusual: &counterfactual.Unusual{}}); got != want {
 			t.Errorf("%s: got record %d, want %d", property, got, want)
 		}
 	}
-	unusual := &causes.Unusual{Steps: []causes.UnusualStep{{Record: atN2}, {Record: atN1}}}
+	unusual := &counterfactual.Unusual{Steps: []counterfactual.UnusualStep{{Record: atN2}, {Record: atN1}}}
 	for property, want := range map[string]uint64{"history": atN2, "panic": atC1} {
-		if got := Explained(r, &causes.Explanation{Property: property, Unusual: unusual}); got != want {
+		if got := Explained(r, &counterfactual.Explanation{Property: property, Unusual: unusual}); got != want {
 			t.Errorf("%s with unusual steps: got record %d, want %d", property, got, want)
 		}
 	}

@@ -14,7 +14,7 @@
 //   - host, process, network, disk, mounts: the simulator's side of a guest
 //   - traffic: the protocols that reports recognize in payloads, such as HTTP
 //   - oci, rootfs, container: container images
-//   - checkpoint, checkpoints, images: the caches of boots and of prepared disks
+//   - checkpoint, bootcache, images: the caches of boots and of prepared disks
 package guests
 
 import (
@@ -35,7 +35,7 @@ type Machine struct {
 	// Files has the digests of its image, and of the mounted files that it has read, by their paths in the node.
 	Files map[string]uint64
 
-	Inputs any // the checkpoints.Inputs of all its incarnations; may be nil
+	Inputs any // the bootcache.Inputs of all its incarnations; may be nil
 
 	Images map[string]string // the digests of the container images that it has run, by their names
 

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/internal/check/checks"
+	"distsim/internal/check/resilience"
 	"distsim/internal/describe/steps"
 	"distsim/internal/describe/values"
 	"distsim/internal/guests"
@@ -16,7 +16,7 @@ import (
 	"distsim/internal/plan/recovery"
 	"distsim/internal/plan/settings"
 	"distsim/internal/plan/sites"
-	"distsim/internal/run/player"
+	"distsim/internal/run/reenact"
 	"distsim/internal/semantics"
 	"distsim/sim"
 )
@@ -68,7 +68,7 @@ type attempt struct {
 	drawn     bool // the seed generates the faults, within the model
 	usual     weather
 	result    Result
-	how       *player.How // nil, unless it is a candidate of a search for a short schedule
+	how       *reenact.How // nil, unless it is a candidate of a search for a short schedule
 
 	late     string   // evidence of overload at a stall; see overload.go
 	overload string   // why the stall is one of overload
@@ -77,7 +77,7 @@ type attempt struct {
 	start     startState
 	audit     auditState
 	overtime  overtimeState
-	checks    checks.Checker
+	checks    resilience.Checker
 	batch     cellState
 	rested    bool // the wait for rest has come before the last audit
 	prolonged bool // the recovery phase has gone on for the clients

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"distsim/checker"
-	"distsim/internal/check/checks"
+	"distsim/internal/check/resilience"
 	"distsim/internal/guests"
 	"distsim/internal/guests/guesttrace"
 	"distsim/internal/semantics"
@@ -163,7 +163,7 @@ func (t *attempt) auditFailure() *sim.Violation {
 	switch ended := t.world.ClientsDone(); {
 	case failed >= 0:
 		v.Detail = fmt.Sprintf("%s: %.300s", attempt[failed].Call(), cmp.Or(attempt[failed].Note, "it has not returned"))
-		v.Evidence.Fact, v.Evidence.Error = checks.CallKind(&attempt[failed]), cmp.Or(attempt[failed].Note, "it has not returned")
+		v.Evidence.Fact, v.Evidence.Error = resilience.CallKind(&attempt[failed]), cmp.Or(attempt[failed].Note, "it has not returned")
 	case !ended:
 		v.Detail = "it is still running"
 	case t.world.Halted(t.result.Auditor):

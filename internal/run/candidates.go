@@ -8,7 +8,7 @@ import (
 
 	"distsim/checker"
 	"distsim/faults"
-	"distsim/internal/run/player"
+	"distsim/internal/run/reenact"
 	"distsim/sim"
 )
 
@@ -51,8 +51,8 @@ type candidates struct {
 // stackWork is what the stack of a panic costs, in records.
 const stackWork = 1000
 
-// run implements player.System.
-func (c *candidates) run(plan *faults.Plan, how *player.How) (v player.Verdict) {
+// run implements reenact.System.
+func (c *candidates) run(plan *faults.Plan, how *reenact.How) (v reenact.Verdict) {
 	t, property := &c.attempt, c.ask.Property
 	*t = attempt{request: c.request, how: how}
 	t.plan, t.guard.pulse, t.guard.property = *plan, c.pulse, property
@@ -117,7 +117,7 @@ func (t *attempt) direct() bool {
 	if t.how == nil {
 		return true
 	}
-	stage := player.Stage{World: t.world, Faults: t.installed, Model: &t.model, Net: t.usual.net, Disk: t.usual.disk, Plan: &t.plan}
+	stage := reenact.Stage{World: t.world, Faults: t.installed, Model: &t.model, Net: t.usual.net, Disk: t.usual.disk, Plan: &t.plan}
 	if t.how.Begin != nil {
 		t.how.Begin(stage)
 	}

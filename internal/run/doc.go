@@ -31,7 +31,7 @@
 //
 // This folder is the stage of one run. Its other packages read a run, or steer it:
 //
-//   - player: runs a given or a random schedule of steps in place of the scheduler
+//   - reenact: runs a given or a random schedule of steps in place of the scheduler
 //   - entropy: passes the calls of crypto/rand to the runs
 //   - extent, injected, elections: the steps of a counterexample, the injected faults and the changes of leader
 package run

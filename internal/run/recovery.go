@@ -5,18 +5,18 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/internal/check/checks"
+	"distsim/internal/check/resilience"
 	"distsim/internal/plan/recovery"
 	"distsim/internal/semantics"
 	"distsim/sim"
 )
 
-// This file connects an attempt with the checks of recovery. Its exported methods implement checks.Attempt.
+// This file connects an attempt with the checks of recovery. Its exported methods implement resilience.Attempt.
 
 // beginChecks follows the building of the world.
 func (t *attempt) beginChecks() {
 	s := t.system
-	config := checks.Config{
+	config := resilience.Config{
 		Attempt: t, Checks: s.Recovery, World: t.world, Account: t.guard.Account(),
 		Model: &s.Model, Quiet: s.Quiet, HasDeadline: !s.NoDeadline,
 	}

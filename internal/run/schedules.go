@@ -6,7 +6,7 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/plan/schedule"
-	"distsim/internal/run/player"
+	"distsim/internal/run/reenact"
 	"distsim/internal/semantics"
 	"distsim/sim"
 )
@@ -28,7 +28,7 @@ func (t *Trial) schedules() schedule.Schedules {
 // A scheduleSearch looks for a random schedule that fails.
 type scheduleSearch struct {
 	candidates
-	walker  *player.Walker
+	walker  *reenact.Walker
 	test    Assertions // may be nil
 	refuted []string   // properties that cannot be judged on a part of a run
 
@@ -45,7 +45,7 @@ func (t *Trial) trySchedules(style schedule.Schedules) error {
 		s.opt.Hang = -1
 	}
 	s.counts = func(property string) bool { return !slices.Contains(s.refuted, property) }
-	s.walker = player.NewWalker(s.run, t.plan.Clone(), style)
+	s.walker = reenact.NewWalker(s.run, t.plan.Clone(), style)
 	if plan, found := s.search(style == schedule.ChangingLeaders && t.rules.Has(semantics.ReturningLeaders)); found {
 		t.plan = plan
 	}
@@ -87,7 +87,7 @@ func (s *scheduleSearch) search(comeback bool) (_ faults.Plan, found bool) {
 func (s *scheduleSearch) confirm() (*faults.Plan, bool) {
 	plan := &faults.Plan{}
 	compile := func() bool { return s.walker.Compile(plan) }
-	replay := func() bool { return s.run(plan, &player.How{}).Fails }
+	replay := func() bool { return s.run(plan, &reenact.How{}).Fails }
 	return plan, s.fails(compile) && s.fails(replay) && s.attempt.installed != nil && s.attempt.outsideModel() == nil
 }
 

@@ -5,7 +5,7 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/evidence"
-	"distsim/internal/run/player"
+	"distsim/internal/run/reenact"
 )
 
 // Shortcuts are what a search leaves out of its runs, because its failure does not need it. The zero value is none.
@@ -35,7 +35,7 @@ type Assertions interface {
 // Minimize asks a run to minimize the schedule of its failing plan first, and to run the result in its place. It
 // travels with the options of a run, because only the process of the nodes can direct them.
 type Minimize struct {
-	player.Restrictions
+	reenact.Restrictions
 
 	FaultPrice int // in steps, of each lost or late message and each pause that ends; 0: only the last stage counts them
 
@@ -52,7 +52,7 @@ type Minimize struct {
 
 // A Search looks for a plan of few steps that fails as a given one does, and calls better with each that it finds.
 // The caller of a run supplies it, because shrinking is a later stage.
-type Search func(system player.System, plan faults.Plan, ask *Minimize, better func(faults.Plan)) Minimized
+type Search func(system reenact.System, plan faults.Plan, ask *Minimize, better func(faults.Plan)) Minimized
 
 // Minimized is the answer to a Minimize.
 type Minimized struct {

@@ -9,7 +9,7 @@
 // This folder is the whole stage of shrinking. This package only edits plans; the others are:
 //
 //   - reduce: runs the candidates, has the passes that need the records of a run, and decides the order of all passes
-//   - minimize: edits the schedule of a run step by step, if removing faults is not enough
+//   - reorder: edits the schedule of a run step by step, if removing faults is not enough
 //   - ddmin, reruns: delta debugging of a list, and the budgets of runs with guests
 //
 // Contents: list.go selecting from a list of faults ·

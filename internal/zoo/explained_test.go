@@ -18,7 +18,7 @@ import (
 	"distsim/internal/dev/sweep"
 	"distsim/internal/dev/testlevel"
 	"distsim/internal/explain/account"
-	"distsim/internal/explain/causes"
+	"distsim/internal/explain/counterfactual"
 	"distsim/internal/plan/planfile"
 	"distsim/internal/report/certify"
 	"distsim/internal/run"
@@ -36,7 +36,7 @@ func bases(t *testing.T) int { return testlevel.Pick(t, 0, 1, 5) }
 
 // find is a failure of a zoo bug: what simctl explain --json says, and what was measured around it.
 type find struct {
-	causes.Explanation
+	counterfactual.Explanation
 	Against struct {
 		Verdict string           `json:"verdict"`
 		Step    *compare.Parting `json:"first_step"`
@@ -63,7 +63,7 @@ func (f *find) named() string {
 		wrong = s.B
 	}
 	listed := func(r account.Row) bool { return r.AtNS == int64(wrong.At) && r.Node == wrong.Node }
-	if f.Account.Whole() && slices.ContainsFunc(f.Account.Rows, listed) || slices.ContainsFunc(f.Steps, func(x causes.Step) bool { return x.AtNS == int64(wrong.At) && x.Node == wrong.Node }) {
+	if f.Account.Whole() && slices.ContainsFunc(f.Account.Rows, listed) || slices.ContainsFunc(f.Steps, func(x counterfactual.Step) bool { return x.AtNS == int64(wrong.At) && x.Node == wrong.Node }) {
 		return "E"
 	}
 	return "A"

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"time"
 
-	"distsim/internal/guests/checkpoints"
+	"distsim/internal/guests/bootcache"
 	"distsim/internal/hunt"
 )
 
@@ -46,7 +46,7 @@ func fromEnvironment(getenv func(string) string, seeds int) (order, error) {
 	if err := atMostOne("SIM_PLAN", o.plan, "SIM_SEED", seed, "SIM_CPU_TIME", cpuTime); err != nil {
 		return o, err
 	}
-	_, err := checkpoints.ParseLimit(getenv(checkpoints.Env))
+	_, err := bootcache.ParseLimit(getenv(bootcache.Env))
 	if err != nil {
 		return o, err
 	}

@@ -8,7 +8,7 @@ import (
 	"distsim/checker"
 	"distsim/faults"
 	"distsim/internal/dev/testlevel"
-	"distsim/internal/explain/causes"
+	"distsim/internal/explain/counterfactual"
 	"distsim/internal/run"
 	"distsim/internal/shrink/reduce"
 	"distsim/sim"
@@ -144,11 +144,11 @@ func TestLiveStopsServersBeforeTheProbe(t *testing.T) {
 	}
 }
 
-func explanationOf(t *testing.T, cfg Config, o *Outcome) *causes.Explanation {
+func explanationOf(t *testing.T, cfg Config, o *Outcome) *counterfactual.Explanation {
 	t.Helper()
 	r := newRunner(t, cfg, func(_ testing.TB, w *sim.World) { fourServers(w) })
 	subject := reduce.Subject{Run: func(p faults.Plan, opt run.Options) (*run.Result, error) { return r.candidate(t, p, opt) }}
-	why, err := causes.Explain(subject, o.record, faults.ProgressProperty, causes.Options{Budget: 1000})
+	why, err := counterfactual.Explain(subject, o.record, faults.ProgressProperty, counterfactual.Options{Budget: 1000})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -15,7 +15,7 @@ import (
 	"distsim/faults"
 	"distsim/internal/delve"
 	"distsim/internal/explain/account"
-	"distsim/internal/explain/causes"
+	"distsim/internal/explain/counterfactual"
 	"distsim/internal/explain/outline"
 	"distsim/internal/hunt"
 	"distsim/internal/lazyregexp"
@@ -37,7 +37,7 @@ const (
 
 // small is what shrinking and explaining have made of a failed run.
 type small struct {
-	why    *causes.Explanation
+	why    *counterfactual.Explanation
 	run    *run.Result // that is explained, with its records
 	shrunk bool        // false: it is the failed run itself
 	files  files       // of a shrunk run

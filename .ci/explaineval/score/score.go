@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"distsim/.ci/explaineval/oracle"
-	"distsim/internal/explain/causes"
+	"distsim/internal/explain/counterfactual"
 	"distsim/sim"
 )
 
@@ -76,8 +76,8 @@ func (r *Result) Chance() float64 {
 }
 
 // Of scores an explanation of a trace.
-func Of(x *causes.Explanation, trace *sim.Trace, steps []oracle.Step) (r Ranking) {
-	r.Printed = slices.ContainsFunc(x.Steps, func(s causes.Step) bool { return inFaultyStep(trace.At(s.Record), steps) })
+func Of(x *counterfactual.Explanation, trace *sim.Trace, steps []oracle.Step) (r Ranking) {
+	r.Printed = slices.ContainsFunc(x.Steps, func(s counterfactual.Step) bool { return inFaultyStep(trace.At(s.Record), steps) })
 	if x.Unusual == nil {
 		return r
 	}

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"distsim/.ci/explaineval/oracle"
-	"distsim/internal/explain/causes"
+	"distsim/internal/explain/counterfactual"
 	"distsim/sim"
 )
 
@@ -33,13 +33,13 @@ func TestExplanationsAreScored(t *testing.T) {
 	}
 	steps := []oracle.Step{{Record: 1, Last: 2, Faulty: true}, {Record: 3, Last: 3}}
 	for record, want := range []bool{false, true, true, false, false, true} {
-		x := &causes.Explanation{Steps: []causes.Step{{Record: uint64(record)}}}
+		x := &counterfactual.Explanation{Steps: []counterfactual.Step{{Record: uint64(record)}}}
 		if got := Of(x, trace, steps); got != (Ranking{Printed: want}) {
 			t.Errorf("record %d: got %+v, want printed: %t", record, got, want)
 		}
 	}
-	unusual := &causes.Unusual{Steps: []causes.UnusualStep{{Record: 3}, {Record: 1}}}
-	if got, want := Of(&causes.Explanation{Unusual: unusual}, trace, steps), (Ranking{Place: 2, Printed: true}); got != want {
+	unusual := &counterfactual.Unusual{Steps: []counterfactual.UnusualStep{{Record: 3}, {Record: 1}}}
+	if got, want := Of(&counterfactual.Explanation{Unusual: unusual}, trace, steps), (Ranking{Place: 2, Printed: true}); got != want {
 		t.Errorf("the second unusual step is faulty: got %+v, want %+v", got, want)
 	}
 }

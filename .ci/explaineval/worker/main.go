@@ -16,7 +16,7 @@ import (
 	"distsim/.ci/explaineval/score"
 	"distsim/faults"
 	"distsim/internal/atomicfile"
-	"distsim/internal/explain/causes"
+	"distsim/internal/explain/counterfactual"
 	"distsim/internal/report/analysis"
 	"distsim/internal/run"
 	"distsim/internal/shrink/reduce"
@@ -94,7 +94,7 @@ func (w *worker) score(c *counterexample) (r score.Result, err error) {
 func (w *worker) explain(c *counterexample) (*analysis.Failure, error) {
 	small, err := w.subject.Run(c.plan, run.Options{Records: true})
 	if err != nil || !w.Explain {
-		return &analysis.Failure{Small: small, Why: &causes.Explanation{}}, err
+		return &analysis.Failure{Small: small, Why: &counterfactual.Explanation{}}, err
 	}
 	o := w.options
 	o.Shrink, o.Explain = analysis.AsItIs, true
@@ -108,7 +108,7 @@ func (w *worker) explain(c *counterexample) (*analysis.Failure, error) {
 // rank adds a ranking to the explanation, as analysis.Options.Rank does, and scores the result.
 func (w *worker) rank(c *counterexample, f *analysis.Failure) score.Ranking {
 	start := cpuTime()
-	f.Why.Unusual = causes.Rank(w.asInAHunt(), f.Small, w.options.Property, causes.RankOptions{Budget: w.options.Budget.Later})
+	f.Why.Unusual = counterfactual.Rank(w.asInAHunt(), f.Small, w.options.Property, counterfactual.RankOptions{Budget: w.options.Budget.Later})
 	spent := cpuTime() - start
 	r := score.Of(f.Why, f.Small.Trace, c.Steps)
 	r.CPU = spent

@@ -6,7 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"distsim/internal/guests/checkpoints"
+	"distsim/internal/guests/bootcache"
 	"distsim/internal/guests/oci"
 )
 
@@ -57,16 +57,16 @@ Exit status: 0 success, 2 error.`,
 
 func describeCache(clears bool) (d cacheDocument, err error) {
 	d.Version = 1
-	if d.Limit, err = checkpoints.ParseLimit(os.Getenv(checkpoints.Env)); err != nil {
+	if d.Limit, err = bootcache.ParseLimit(os.Getenv(bootcache.Env)); err != nil {
 		return d, err
 	}
-	if d.Folder, err = checkpoints.Location(); err == nil {
+	if d.Folder, err = bootcache.Location(); err == nil {
 		d.ImagesFolder, err = oci.Location()
 	}
 	if err != nil {
 		return d, fmt.Errorf("there is no cache folder (%w); set XDG_CACHE_HOME", err)
 	}
-	cache := checkpoints.Cache{Dir: d.Folder}
+	cache := bootcache.Cache{Dir: d.Folder}
 	d.Size, d.ImagesSize = cache.Size(), oci.Size(d.ImagesFolder)
 	if !clears {
 		return d, nil
@@ -88,7 +88,7 @@ func (a *app) printCache(d cacheDocument, cleared bool) {
 		size += ", after removing " + mib(d.Freed)
 	}
 	if d.Limit == 0 {
-		limit = "off, by " + checkpoints.Env
+		limit = "off, by " + bootcache.Env
 	}
 	a.out.printf("folder  %s\nsize    %s\nlimit   %s\n", d.Folder, size, limit)
 	if d.ImagesSize > 0 {

@@ -13,7 +13,7 @@ import (
 	"distsim/cmd/simctl/internal/failure"
 	"distsim/cmd/simctl/internal/subject"
 	"distsim/internal/describe/nodenames"
-	"distsim/internal/explain/causes"
+	"distsim/internal/explain/counterfactual"
 	"distsim/internal/explain/outline"
 	"distsim/internal/files"
 	"distsim/internal/guests/guesttrace"
@@ -110,8 +110,8 @@ func (f *explainFlags) check(cmd *cobra.Command) error {
 type explained struct {
 	Scenario string `json:"scenario"`
 	Seed     uint64 `json:"seed"` // of the run that was asked about
-	*causes.Explanation
-	Before  causes.Size         `json:"before"` // of that run
+	*counterfactual.Explanation
+	Before  counterfactual.Size `json:"before"` // of that run
 	Against *failure.Comparison `json:"against,omitempty"`
 	Replay  string              `json:"replay,omitempty"`
 	Debug   string              `json:"debug,omitempty"`
@@ -170,8 +170,8 @@ func (a *app) explainPlan(file *subject.Plan, f *explainFlags, compare bool) (er
 	return a.reportExplained(r, f)
 }
 
-func sizeOf(r *run.Result, s shrink.Size) causes.Size {
-	return causes.Size{Servers: len(r.Servers), Clients: len(r.Clients), Faults: s.Faults, Operations: s.Operations, Records: s.Records}
+func sizeOf(r *run.Result, s shrink.Size) counterfactual.Size {
+	return counterfactual.Size{Servers: len(r.Servers), Clients: len(r.Clients), Faults: s.Faults, Operations: s.Operations, Records: s.Records}
 }
 
 // showExplained prints an explanation in a format.
@@ -221,7 +221,7 @@ func (a *app) showExplanation(x *explained) {
 	case a.verbose && x.Account == nil:
 		a.out.printf("%s", x.Unusual.Text(width))
 	case a.verbose && x.Unusual != nil:
-		a.out.printf("%s", (&causes.Unusual{Steps: x.Unusual.Hints}).Text(width))
+		a.out.printf("%s", (&counterfactual.Unusual{Steps: x.Unusual.Hints}).Text(width))
 	}
 }
 

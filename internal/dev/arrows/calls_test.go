@@ -19,10 +19,10 @@ import (
 // steps are the functions that shrink, explain and measure a baseline, by package. Other packages import these
 // for their types, so the rule is about uses of the functions and not about imports.
 var steps = map[string][]string{
-	"distsim/internal/shrink":         {"Search"},
-	"distsim/internal/shrink/reduce":  {"Reduce", "Minimize"},
-	"distsim/internal/explain/causes": {"Explain"},
-	"distsim/internal/report/certify": {"Measure", "MeasureSeeds", "MeasureFutures"},
+	"distsim/internal/shrink":                 {"Search"},
+	"distsim/internal/shrink/reduce":          {"Reduce", "Minimize"},
+	"distsim/internal/explain/counterfactual": {"Explain"},
+	"distsim/internal/report/certify":         {"Measure", "MeasureSeeds", "MeasureFutures"},
 }
 
 // mayUse reports whether the package in a folder may use the steps of another.
@@ -105,10 +105,10 @@ func TestStrayCallsAreReported(t *testing.T) {
 		want       int
 	}{
 		{"sim/simtest/a.go", `import "distsim/internal/shrink/reduce"; func f() { reduce.Reduce() }`, 1},
-		{"cmd/simctl/a.go", `import why "distsim/internal/explain/causes"; var f = why.Explain`, 1},
+		{"cmd/simctl/a.go", `import why "distsim/internal/explain/counterfactual"; var f = why.Explain`, 1},
 		{"cmd/simctl/a.go", `import . "distsim/internal/report/certify"`, 1},
 		{"internal/shrink/reduce/a.go", `import "distsim/internal/report/certify"; func f() { certify.Measure() }`, 1},
-		{"cmd/simctl/a.go", `import "distsim/internal/explain/causes"; var x causes.Explanation`, 0},
+		{"cmd/simctl/a.go", `import "distsim/internal/explain/counterfactual"; var x counterfactual.Explanation`, 0},
 		{"internal/report/analysis/a.go", `import "distsim/internal/shrink/reduce"; func f() { reduce.Reduce() }`, 0},
 	} {
 		tree := fstest.MapFS{c.file: {Data: []byte("package p; " + c.code)}}

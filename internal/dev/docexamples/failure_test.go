@@ -15,7 +15,7 @@ import (
 	"distsim/internal/describe/portable"
 	"distsim/internal/describe/story"
 	"distsim/internal/describe/transcript"
-	"distsim/internal/explain/causes"
+	"distsim/internal/explain/counterfactual"
 	"distsim/internal/report/analysis"
 	"distsim/internal/report/certify"
 	"distsim/internal/report/page"
@@ -95,7 +95,7 @@ func Example_analyzeAndCertify() {
 func TestExplanation(t *testing.T) {
 	subject, result := failure()
 	wantOutput(t, "n1 crashes", func() {
-		why, err := causes.Explain(subject, result, "linearizable", causes.Options{})
+		why, err := counterfactual.Explain(subject, result, "linearizable", counterfactual.Options{})
 		why.WriteText(os.Stdout, 80)
 		must(err)
 	})

@@ -24,7 +24,7 @@ import (
 	"io"
 	"time"
 
-	"distsim/internal/guests/checkpoints"
+	"distsim/internal/guests/bootcache"
 	"distsim/internal/guests/tracee"
 )
 
@@ -44,9 +44,9 @@ const (
 // A Session is one incarnation's use of the cache.
 type Session struct {
 	machine  Machine
-	folder   checkpoints.Folder
+	folder   bootcache.Folder
 	differs  func()
-	cache    checkpoints.Cache
+	cache    bootcache.Cache
 	position position
 
 	playing bool
@@ -56,18 +56,18 @@ type Session struct {
 	count   int    // of those
 
 	recording bool
-	writer    *checkpoints.Writer // nil: no operation has been recorded since the last file
-	firstTape bool                // no earlier one leads to that of the writer
-	unsaved   time.Duration       // the cost of the operations since the latest snapshot
-	size      int                 // of that
-	stepSaves int                 // how many snapshots Step has made
+	writer    *bootcache.Writer // nil: no operation has been recorded since the last file
+	firstTape bool              // no earlier one leads to that of the writer
+	unsaved   time.Duration     // the cost of the operations since the latest snapshot
+	size      int               // of that
+	stepSaves int               // how many snapshots Step has made
 
 	ticksLeft int // of the operation that is being caught up; 0: none is
 }
 
 // Open begins a session for a machine without processes. The key is all else on which those depend. If the real processes
 // do not repeat a tape, differs is called, and must not return.
-func Open(m Machine, cache checkpoints.Cache, key []byte, records bool, differs func()) *Session {
+func Open(m Machine, cache bootcache.Cache, key []byte, records bool, differs func()) *Session {
 	s := &Session{machine: m, differs: differs, cache: cache, marked: -1}
 	if cache.Dir != "" {
 		s.folder = cache.Folder(append([]byte(format), key...))

@@ -4,7 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 
-	"distsim/internal/guests/checkpoints"
+	"distsim/internal/guests/bootcache"
 	"distsim/internal/guests/process"
 	"distsim/internal/guests/system/wire"
 	"distsim/internal/semantics"
@@ -22,15 +22,15 @@ func (s *Spec) tracks(rules semantics.Rules) bool {
 	return s.Container != nil && rules.Has(semantics.BaselineComparison)
 }
 
-func (n *node) inputs() checkpoints.Inputs {
+func (n *node) inputs() bootcache.Inputs {
 	if n.machine.Inputs == nil {
-		n.machine.Inputs = checkpoints.Inputs{}
+		n.machine.Inputs = bootcache.Inputs{}
 	}
-	return n.machine.Inputs.(checkpoints.Inputs)
+	return n.machine.Inputs.(bootcache.Inputs)
 }
 
 // forbidSaving says that the run depends on more than its reported inputs.
-func (n *node) forbidSaving() { n.inputs().Add(checkpoints.Input{}, checkpoints.Unstable) }
+func (n *node) forbidSaving() { n.inputs().Add(bootcache.Input{}, bootcache.Unstable) }
 
 // looked enters an input, and reports whether the effect is valid.
 func (n *node) looked(m *wire.Message) bool {
@@ -45,7 +45,7 @@ func (n *node) looked(m *wire.Message) bool {
 	if i < 0 || i >= len(mounts) {
 		return false
 	}
-	in := checkpoints.Input{Aspect: checkpoints.Aspect(m.Time), Path: mounts[i].Real + m.Name}
-	n.inputs().Add(in, checkpoints.Fingerprint(m.N))
+	in := bootcache.Input{Aspect: bootcache.Aspect(m.Time), Path: mounts[i].Real + m.Name}
+	n.inputs().Add(in, bootcache.Fingerprint(m.N))
 	return true
 }

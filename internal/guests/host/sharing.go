@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"distsim/internal/guests"
-	"distsim/internal/guests/checkpoints"
+	"distsim/internal/guests/bootcache"
 	"distsim/internal/guests/system/wire"
 	"distsim/internal/guests/tracer"
 	"distsim/internal/semantics"
@@ -34,7 +34,7 @@ func (n *node) share(in *Incarnation) (err error) {
 		in.Records = tracer.RecordAll
 	}
 	if n.account.Cached && n.native() {
-		in.Cache, err = checkpoints.Open()
+		in.Cache, err = bootcache.Open()
 	}
 	return err
 }

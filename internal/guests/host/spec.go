@@ -3,7 +3,7 @@ package host
 import (
 	"time"
 
-	"distsim/internal/guests/checkpoints"
+	"distsim/internal/guests/bootcache"
 	"distsim/internal/guests/container"
 	"distsim/internal/guests/disk"
 	"distsim/internal/guests/modules"
@@ -83,7 +83,7 @@ type Incarnation struct {
 	Audits    bool // it is the audit, and can read what the clients have recorded
 
 	// Only for a native program; see tracer.Config.
-	Cache   checkpoints.Cache
+	Cache   bootcache.Cache
 	Records tracer.Recording
 	Prelude *tracer.Prelude
 }

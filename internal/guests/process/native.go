@@ -4,7 +4,7 @@ import (
 	"errors"
 	"time"
 
-	"distsim/internal/guests/checkpoints"
+	"distsim/internal/guests/bootcache"
 	"distsim/internal/guests/tracer"
 )
 
@@ -28,7 +28,7 @@ type Native struct {
 	ReadOnly   []string
 	Folders    []string
 	Tracks     bool
-	Cache      checkpoints.Cache
+	Cache      bootcache.Cache
 	Records    tracer.Recording
 	Prelude    *tracer.Prelude
 }

@@ -3,7 +3,7 @@ package tracer
 import (
 	"time"
 
-	"distsim/internal/guests/checkpoints"
+	"distsim/internal/guests/bootcache"
 	"distsim/internal/guests/rootfs"
 )
 
@@ -42,7 +42,7 @@ type Config struct {
 
 	Tracks bool // it sends wire.Looked
 
-	Cache   checkpoints.Cache
+	Cache   bootcache.Cache
 	Records Recording
 	Prelude *Prelude // nil: it has none
 }

@@ -13,7 +13,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"distsim/internal/guests/checkpoints"
+	"distsim/internal/guests/bootcache"
 	"distsim/internal/guests/system/linux"
 	"distsim/internal/guests/system/wire"
 )
@@ -37,8 +37,8 @@ type hostFile struct {
 	used, listed bool
 	counted      int64 // bytes; see countRead
 
-	mount   int                     // its index in Config.Mounts
-	content checkpoints.Fingerprint // that has yet to be reported; 0: none
+	mount   int                   // its index in Config.Mounts
+	content bootcache.Fingerprint // that has yet to be reported; 0: none
 }
 
 // mountAll mounts each path after those above it.
@@ -141,9 +141,9 @@ func (k *tracer) mounted(interpreter string) string {
 // hostEntry returns nil for what is not a file, a directory or a link. It hides the owner, the times and most of the
 // mode, which differ between machines.
 func (k *tracer) hostEntry(mount int, name, real string) *linux.Entry {
-	st := checkpoints.Status(real)
+	st := bootcache.Status(real)
 	f := &hostFile{k: k, path: name, real: real, version: versionOf(&st), mount: mount}
-	f.report(checkpoints.Type, checkpoints.OfType(&st))
+	f.report(bootcache.Type, bootcache.OfType(&st))
 	switch st.Mode & unix.S_IFMT {
 	case unix.S_IFLNK:
 		target, _ := os.Readlink(real)
@@ -151,7 +151,7 @@ func (k *tracer) hostEntry(mount int, name, real string) *linux.Entry {
 	case unix.S_IFDIR:
 		return k.layered(name, directory(f))
 	case unix.S_IFREG:
-		f.content = checkpoints.OfContent(&st)
+		f.content = bootcache.OfContent(&st)
 		e := &linux.Entry{Mode: unix.S_IFREG | 0o644 | min(st.Mode&0o111, 1)*0o111, Size: int(st.Size), Source: f}
 		if strings.HasSuffix(name, ".py") { // Python compares it with the time in the compiled file
 			e.Time = st.Mtim.Sec * 1e9
@@ -166,7 +166,7 @@ func (k *tracer) hostEntry(mount int, name, real string) *linux.Entry {
 
 // report tells the simulator of an input. The size of the message depends neither on the place of the mount nor on the fingerprint,
 // so batches end at the same effects on every machine.
-func (f *hostFile) report(aspect checkpoints.Aspect, seen checkpoints.Fingerprint) {
+func (f *hostFile) report(aspect bootcache.Aspect, seen bootcache.Fingerprint) {
 	if f.k.Tracks {
 		rest := f.real[len(f.k.Mounts[f.mount].Real):]
 		f.k.kernel.Emit(wire.Message{Kind: wire.Looked, ID: int64(f.mount), Name: rest, Time: int64(aspect), N: int64(seen)})
@@ -176,7 +176,7 @@ func (f *hostFile) report(aspect checkpoints.Aspect, seen checkpoints.Fingerprin
 // Named is called before a program learns more of a file than its type.
 func (f *hostFile) Named() {
 	if f.content != 0 {
-		f.report(checkpoints.Content, f.content)
+		f.report(bootcache.Content, f.content)
 		f.content = 0
 	}
 }
@@ -231,8 +231,8 @@ func (f *hostFile) Names() (names []string) {
 	}
 	f.listed = true
 	f.use()
-	names = checkpoints.List(f.real)
-	f.report(checkpoints.Listing, checkpoints.OfListing(names))
+	names = bootcache.List(f.real)
+	f.report(bootcache.Listing, bootcache.OfListing(names))
 	return names
 }
 

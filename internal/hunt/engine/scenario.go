@@ -14,7 +14,7 @@ import (
 	"distsim/checker"
 	"distsim/faults"
 	"distsim/internal/doubt"
-	"distsim/internal/explain/causes"
+	"distsim/internal/explain/counterfactual"
 	"distsim/internal/hunt"
 	"distsim/internal/run"
 	"distsim/internal/shrink/reduce"
@@ -98,7 +98,7 @@ type Scenario struct {
 	SizesElsewhere reduce.Sizes
 
 	// RankElsewhere finds the unusual steps of a failure in the other process; see analysis.Options.
-	RankElsewhere func(*run.Result, string, causes.RankOptions) *causes.Unusual
+	RankElsewhere func(*run.Result, string, counterfactual.RankOptions) *counterfactual.Unusual
 
 	// Test is set, beside Elsewhere, for a test that simctl runs. It is not part of the API.
 	Test hunt.Test

@@ -2,7 +2,7 @@ package remote
 
 import (
 	"distsim/faults"
-	"distsim/internal/explain/causes"
+	"distsim/internal/explain/counterfactual"
 	"distsim/internal/run"
 	"distsim/internal/shrink/reduce"
 )
@@ -18,12 +18,12 @@ func (q *rankRequest) answer(s reduce.Subject, plan faults.Plan, property string
 	if err != nil {
 		return replyOf(nil, err)
 	}
-	return &reply{Unusual: causes.Rank(s, failing, property, causes.RankOptions{Budget: q.Budget, Shown: q.Shown})}
+	return &reply{Unusual: counterfactual.Rank(s, failing, property, counterfactual.RankOptions{Budget: q.Budget, Shown: q.Shown})}
 }
 
-// Rank is [causes.Rank] in the test's process. It returns nil if the test does not answer.
+// Rank is [counterfactual.Rank] in the test's process. It returns nil if the test does not answer.
 // The ranking cannot be stopped once it has begun.
-func (h *Host) Rank(failing *run.Result, property string, o causes.RankOptions) *causes.Unusual {
+func (h *Host) Rank(failing *run.Result, property string, o counterfactual.RankOptions) *counterfactual.Unusual {
 	q, err := requestOf(failing.Plan, run.Options{Property: property})
 	if err != nil || o.Stop != nil && o.Stop() {
 		return nil

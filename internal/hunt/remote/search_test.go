@@ -7,11 +7,11 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/run"
-	"distsim/internal/run/player"
+	"distsim/internal/run/reenact"
 )
 
 func TestTheOtherProcessSuppliesItsOwnSearch(t *testing.T) {
-	ask := &run.Minimize{Property: "kept", Restrictions: player.Restrictions{NoQuotas: true}}
+	ask := &run.Minimize{Property: "kept", Restrictions: reenact.Restrictions{NoQuotas: true}}
 	sent, err := requestOf(faults.Plan{Version: faults.Version, Scenario: "store", Seed: 1}, run.Options{Shortcuts: run.Shortcuts{Minimize: ask}})
 	if err != nil {
 		t.Fatal(err)

@@ -11,13 +11,13 @@ import (
 	"distsim/internal/check/witness"
 	fields "distsim/internal/describe/values"
 	"distsim/internal/doubt"
-	"distsim/internal/explain/causes"
+	"distsim/internal/explain/counterfactual"
 	"distsim/internal/hunt/experiment"
 	"distsim/internal/plan/planerr"
 	"distsim/internal/plan/planfile"
 	"distsim/internal/run"
 	"distsim/internal/self"
-	"distsim/internal/shrink/minimize"
+	"distsim/internal/shrink/reorder"
 	"distsim/sim"
 	"distsim/sim/history"
 )
@@ -90,10 +90,10 @@ type reply struct {
 	Writes     []write      // with the records
 	Read       fields.Result
 
-	Sizes   [][]faults.Param  // in place of all the above, for a sizesRequest
-	Unusual *causes.Unusual   // likewise, for a rankRequest
-	Table   *experiment.Table // likewise, for an experimentRequest
-	Drawing []byte            // likewise, for Draw
+	Sizes   [][]faults.Param        // in place of all the above, for a sizesRequest
+	Unusual *counterfactual.Unusual // likewise, for a rankRequest
+	Table   *experiment.Table       // likewise, for an experimentRequest
+	Drawing []byte                  // likewise, for Draw
 }
 
 // write is the hash of the bytes that a record wrote.
@@ -121,7 +121,7 @@ func requestOf(plan faults.Plan, opt run.Options) (*request, error) {
 
 func (r *request) options() run.Options {
 	if ask := r.Shortcuts.Minimize; ask != nil {
-		ask.Search = minimize.Search
+		ask.Search = reorder.Search
 	}
 	return run.Options{Records: r.Records, Fingerprint: r.Fingerprint, FreezeCheck: r.FreezeCheck, ListOperations: r.ListOperations, Brief: r.Brief,
 		Property: r.Property, MaxRecords: r.MaxRecords, MinChaos: r.MinChaos, Bound: r.Bound, Budget: r.Budget, Thorough: r.Thorough, Excerpt: r.Excerpt,

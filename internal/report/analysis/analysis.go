@@ -6,7 +6,7 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/explain/account"
-	"distsim/internal/explain/causes"
+	"distsim/internal/explain/counterfactual"
 	"distsim/internal/report/cause"
 	"distsim/internal/report/certify"
 	"distsim/internal/run"
@@ -143,8 +143,8 @@ func (a *analyzer) explain(plan faults.Plan, stop Stop) (overrun string, err err
 		a.Plan.Expect.Unpinned = plan.Expect.Unpinned
 	}
 	if a.o.Explain {
-		o := causes.Options{Budget: a.o.Budget.Later, Stop: g.stop(stop.now), TextOnly: a.o.TextOnly, NoRates: a.o.NoRates}
-		a.Why, err = causes.Explain(explained(s, a.Small, property), a.Small, property, o)
+		o := counterfactual.Options{Budget: a.o.Budget.Later, Stop: g.stop(stop.now), TextOnly: a.o.TextOnly, NoRates: a.o.NoRates}
+		a.Why, err = counterfactual.Explain(explained(s, a.Small, property), a.Small, property, o)
 	}
 	return g.reason(), err
 }
@@ -154,7 +154,7 @@ func (a *analyzer) explain(plan faults.Plan, stop Stop) (overrun string, err err
 func (a *analyzer) rank(overrun, stopped string) {
 	budget := a.o.Budget
 	stop := budget.forRanking()
-	o := causes.RankOptions{Budget: budget.Later}
+	o := counterfactual.RankOptions{Budget: budget.Later}
 	if a.o.Rank && !a.o.BuiltIn {
 		o.Shown = a.Why.Shown(a.Small.Trace)
 	}
@@ -186,7 +186,7 @@ func (a *analyzer) rank(overrun, stopped string) {
 }
 
 // findUnusual ranks the steps, if the run has the evidence for that. It returns why its guard has ended it, if it has.
-func (a *analyzer) findUnusual(o causes.RankOptions, stop Stop) (overrun string) {
+func (a *analyzer) findUnusual(o counterfactual.RankOptions, stop Stop) (overrun string) {
 	small, property := a.Small, a.o.Property
 	if e := small.Evidence(); !e.Memory && !e.Packets { // the state is in other processes, whose libraries log every message
 		return ""
@@ -198,7 +198,7 @@ func (a *analyzer) findUnusual(o causes.RankOptions, stop Stop) (overrun string)
 	}
 	g := a.o.Budget.guard(small, laterSteps)
 	o.Stop = g.stop(stop.now)
-	a.Why.SetUnusual(causes.Rank(searched(untilViolated(g.subject(a.subject), small, property)), small, property, o))
+	a.Why.SetUnusual(counterfactual.Rank(searched(untilViolated(g.subject(a.subject), small, property)), small, property, o))
 	return g.reason()
 }
 

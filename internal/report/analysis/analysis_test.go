@@ -6,7 +6,7 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/dev/testlevel"
-	"distsim/internal/explain/causes"
+	"distsim/internal/explain/counterfactual"
 	"distsim/internal/report/analysis"
 	"distsim/internal/run"
 	"distsim/internal/shrink"
@@ -102,7 +102,7 @@ func TestWhichTextsGetHints(t *testing.T) {
 		_, err = analysis.Run(s.Subject(), failed.Result, analysis.Options{
 			Property: reduce.Broken(failed.Result, nil), Budget: analysis.Budget{Later: 1000}, Shrink: analysis.AsItIs,
 			Explain: true, TextOnly: true, Rank: true, BuiltIn: c.builtIn,
-			RankElsewhere: func(_ *run.Result, _ string, o causes.RankOptions) *causes.Unusual {
+			RankElsewhere: func(_ *run.Result, _ string, o counterfactual.RankOptions) *counterfactual.Unusual {
 				ranked, hints = true, len(o.Shown) > 0
 				return nil
 			},

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"distsim/faults"
-	"distsim/internal/explain/causes"
+	"distsim/internal/explain/counterfactual"
 	"distsim/internal/report/cause"
 	"distsim/internal/report/page"
 	"distsim/internal/report/shrunk"
@@ -19,9 +19,9 @@ type Failure struct {
 	Overrun  string       // why the guard has ended the search; "" if it has not
 	Replaced bool         // Small is the run of the plan that the search has found, and not the failed run
 
-	Small *run.Result         // the counterexample's run; with its records if it was explained
-	Plan  faults.Plan         // replays Small, with its expectations
-	Why   *causes.Explanation // nil without Options.Explain
+	Small *run.Result                 // the counterexample's run; with its records if it was explained
+	Plan  faults.Plan                 // replays Small, with its expectations
+	Why   *counterfactual.Explanation // nil without Options.Explain
 
 	Unfinished shrunk.Unfinished
 }

@@ -1,7 +1,7 @@
 package analysis
 
 import (
-	"distsim/internal/explain/causes"
+	"distsim/internal/explain/counterfactual"
 	"distsim/internal/run"
 	"distsim/internal/shrink"
 	"distsim/internal/shrink/reduce"
@@ -26,14 +26,14 @@ type Options struct {
 	OnlyIfSmaller bool
 
 	Explain  bool // fill in Failure.Why
-	TextOnly bool // see causes.Options
-	NoRates  bool // see causes.Options
+	TextOnly bool // see counterfactual.Options
+	NoRates  bool // see counterfactual.Options
 
 	Rank    bool // with Explain, fill in Failure.Why.Unusual
 	BuiltIn bool // the handlers are not the user's own, so their outline gets no hints
 
 	// RankElsewhere ranks the steps of a system in another process.
-	RankElsewhere func(*run.Result, string, causes.RankOptions) *causes.Unusual
+	RankElsewhere func(*run.Result, string, counterfactual.RankOptions) *counterfactual.Unusual
 
 	// Certify records in Failure.Plan how many similar runs fail. certify.Check compares a fix with that baseline.
 	Certify bool

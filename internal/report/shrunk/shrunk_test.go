@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"distsim/faults"
-	"distsim/internal/explain/causes"
+	"distsim/internal/explain/counterfactual"
 	"distsim/internal/shrink"
 )
 
@@ -27,7 +27,7 @@ func TestUnfinished(t *testing.T) {
 	} {
 		var u Unfinished
 		u.Search(c.search, "it was late")
-		u.Ranking(&causes.Explanation{Size: causes.Size{Records: c.records}}, 3_000_000)
+		u.Ranking(&counterfactual.Explanation{Size: counterfactual.Size{Records: c.records}}, 3_000_000)
 		says, flags := strings.Join(u.Notes, " "), strings.Join(u.Flags(), " ")
 		if !strings.Contains(says, c.says) || (says == "") != (c.says == "") || flags != c.flags {
 			t.Errorf("%+v: got %q and %q", c, says, flags)

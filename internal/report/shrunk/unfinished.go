@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"distsim/internal/explain/causes"
+	"distsim/internal/explain/counterfactual"
 	"distsim/internal/shrink"
 	"distsim/internal/text/english"
 )
@@ -50,15 +50,15 @@ func (u *Unfinished) Baseline(why string) {
 }
 
 // Ranking notes a run that was too long to be ranked with a budget.
-func (u *Unfinished) Ranking(why *causes.Explanation, budget uint64) {
+func (u *Unfinished) Ranking(why *counterfactual.Explanation, budget uint64) {
 	const million = 1_000_000
-	most := causes.MostRanked(budget)
+	most := counterfactual.MostRanked(budget)
 	if why.Unusual != nil || why.Size.Records < most {
 		return
 	}
 	u.note("Unusual steps were not ranked: the run has %s records, and the budget allows %s.", thousands(why.Size.Records), thousands(most))
 	records := shrink.DefaultBudget(false)
-	for causes.MostRanked(ExplainBudget(records)) < why.Size.Records+why.Size.Records/8 {
+	for counterfactual.MostRanked(ExplainBudget(records)) < why.Size.Records+why.Size.Records/8 {
 		records += 10 * million
 		u.records = max(u.records, records)
 	}

@@ -9,9 +9,9 @@ import (
 	"distsim/faults"
 	"distsim/internal/run"
 	"distsim/internal/run/extent"
-	"distsim/internal/run/player"
+	"distsim/internal/run/reenact"
 	"distsim/internal/shrink"
-	"distsim/internal/shrink/minimize"
+	"distsim/internal/shrink/reorder"
 )
 
 // Minimize looks for the simplest plan that violates a property as a finished run did. It first looks for a plain
@@ -267,8 +267,8 @@ func (m *minimizer) schedule(from *failure, budget uint64) *failure {
 		return nil
 	}
 	ask := &run.Minimize{
-		Search: minimize.Search, Property: m.property, Budget: budget, Salt: uint64(m.runs), Stop: m.o.Stop, FaultPrice: m.price,
-		Restrictions: player.Restrictions{AllOrNone: m.rule == zeroQuotas, NoQuotas: m.rule == noQuotas, Least: map[string]time.Duration{}},
+		Search: reorder.Search, Property: m.property, Budget: budget, Salt: uint64(m.runs), Stop: m.o.Stop, FaultPrice: m.price,
+		Restrictions: reenact.Restrictions{AllOrNone: m.rule == zeroQuotas, NoQuotas: m.rule == noQuotas, Least: map[string]time.Duration{}},
 	}
 	for kind, least := range m.bounds.Least {
 		ask.Least[string(kind)] = least

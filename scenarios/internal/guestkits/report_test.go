@@ -8,7 +8,7 @@ import (
 	"distsim/faults"
 	"distsim/internal/describe/story"
 	"distsim/internal/dev/reporttest"
-	"distsim/internal/explain/causes"
+	"distsim/internal/explain/counterfactual"
 	"distsim/internal/report/analysis"
 	"distsim/internal/run"
 	"distsim/internal/shrink/reduce"
@@ -42,18 +42,18 @@ func TestTheAnalysisOfTwoHoldersIsBrief(t *testing.T) {
 			f, end = explained, explained.Why.Steps[len(explained.Why.Steps)-1].AtNS
 		}
 	}
-	if slices.ContainsFunc(f.Why.Steps, func(s causes.Step) bool { return s.AtNS > end && !s.Fault }) {
+	if slices.ContainsFunc(f.Why.Steps, func(s counterfactual.Step) bool { return s.AtNS > end && !s.Fault }) {
 		t.Errorf("a step follows the violation:\n%s", text(f.Why))
 	}
 
 	runs = 0
-	unusual := causes.Rank(subject, f.Small, "one-holder", causes.RankOptions{Budget: 100_000_000})
+	unusual := counterfactual.Rank(subject, f.Small, "one-holder", counterfactual.RankOptions{Budget: 100_000_000})
 	if len(unusual.Steps) > 0 || runs > 45 {
 		t.Errorf("got %d unusual steps after %d runs, want none after at most half of 90", len(unusual.Steps), runs)
 	}
 }
 
-func text(x *causes.Explanation) string {
+func text(x *counterfactual.Explanation) string {
 	var b strings.Builder
 	_ = x.WriteText(&b, 0)
 	return b.String()

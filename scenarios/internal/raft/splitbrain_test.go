@@ -9,7 +9,7 @@ import (
 	"distsim/faults"
 	"distsim/internal/dev/scenariotest"
 	"distsim/internal/dev/testlevel"
-	"distsim/internal/explain/causes"
+	"distsim/internal/explain/counterfactual"
 	"distsim/internal/hunt/engine"
 	"distsim/internal/report/analysis"
 	"distsim/scenarios/internal/kit"
@@ -45,11 +45,13 @@ func TestSweepSplitBrainIsExplainedByItsPartition(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			why, err := causes.Explain(s.Subject(), scenariotest.MustRun(t, s, small.Search.Plan, engine.Options{Records: true}).Result, property, causes.Options{})
+			why, err := counterfactual.Explain(s.Subject(), scenariotest.MustRun(t, s, small.Search.Plan, engine.Options{Records: true}).Result, property, counterfactual.Options{})
 			if err != nil {
 				t.Fatal(err)
 			}
-			if !slices.ContainsFunc(why.Steps, func(x causes.Step) bool { return x.Without == causes.Needed && partitionStep.MatchString(x.Text) }) {
+			if !slices.ContainsFunc(why.Steps, func(x counterfactual.Step) bool {
+				return x.Without == counterfactual.Needed && partitionStep.MatchString(x.Text)
+			}) {
 				t.Errorf("seed %d, %s: no step names a partition as needed: %+v", seed, property, why.Steps)
 			}
 		}

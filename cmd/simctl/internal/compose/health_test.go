@@ -12,7 +12,7 @@ import (
 	"distsim/faults"
 	"distsim/internal/dev/semanticstest"
 	"distsim/internal/guests"
-	"distsim/internal/guests/checkpoints"
+	"distsim/internal/guests/bootcache"
 	"distsim/internal/guests/oci"
 	"distsim/internal/semantics"
 	"distsim/sim"
@@ -23,10 +23,10 @@ import (
 const idleUser = "\n  user: {command: sleep 60, x-sim: {role: client}}"
 
 // useCache gives a test an empty cache of boots.
-func useCache(t *testing.T) *checkpoints.Cache {
-	checkpoints.Override = &checkpoints.Cache{Dir: t.TempDir(), Limit: checkpoints.DefaultLimit, Eager: true, Strict: true}
-	t.Cleanup(func() { checkpoints.Override = nil })
-	return checkpoints.Override
+func useCache(t *testing.T) *bootcache.Cache {
+	bootcache.Override = &bootcache.Cache{Dir: t.TempDir(), Limit: bootcache.DefaultLimit, Eager: true, Strict: true}
+	t.Cleanup(func() { bootcache.Override = nil })
+	return bootcache.Override
 }
 
 // requireHealth checks the first server once before a crash and twice at once after it. Each try must have a failure that
@@ -86,7 +86,7 @@ func TestARequestedHealthCheckRepeatsWithTheCache(t *testing.T) {
 	p := loaded(t, `
   s: {command: sleep infinity, healthcheck: {test: sleep 1}}
   user: {command: sleep 60, depends_on: {s: {condition: service_healthy}}, x-sim: {role: client}}`, nil)
-	t.Setenv(checkpoints.Env, "off")
+	t.Setenv(bootcache.Env, "off")
 	want := requireHealth(t, p, "").Result.Trace.Hash
 	cache := useCache(t)
 	for range 2 {

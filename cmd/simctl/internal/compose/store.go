@@ -7,7 +7,7 @@ import (
 
 	"distsim/cmd/simctl/internal/compose/project"
 	"distsim/internal/guests"
-	"distsim/internal/guests/checkpoints"
+	"distsim/internal/guests/bootcache"
 	"distsim/internal/hunt"
 	"distsim/internal/run"
 	"distsim/sim"
@@ -15,13 +15,13 @@ import (
 
 // A store is a hunt.Store in the cache of boots.
 type store struct {
-	cache checkpoints.Cache
+	cache bootcache.Cache
 	key   string // covers all that is known before a run
 }
 
 // storeOf returns nil if no result can be kept.
 func storeOf(p *project.Project, nodes []node) hunt.Store {
-	cache, _ := checkpoints.Open() // the first run reports an invalid limit
+	cache, _ := bootcache.Open() // the first run reports an invalid limit
 	settings, err := json.Marshal(p)
 	if err != nil || !cache.Writable() || run.BuildID() == "" {
 		return nil
@@ -45,13 +45,13 @@ func (s store) Save(name string, data []byte, worlds ...*sim.World) {
 	if len(worlds) == 0 {
 		return
 	}
-	all := checkpoints.Inputs{}
+	all := bootcache.Inputs{}
 	for _, w := range worlds {
 		if w == nil || len(w.Internals().Guests()) == 0 { // it was dropped or reset
 			return
 		}
 		for _, m := range w.Internals().Guests() {
-			inputs, _ := m.Inputs.(checkpoints.Inputs)
+			inputs, _ := m.Inputs.(bootcache.Inputs)
 			for in, seen := range inputs {
 				all.Add(in, seen)
 			}

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"distsim/cmd/simctl/internal/compose/project"
-	"distsim/internal/guests/checkpoints"
+	"distsim/internal/guests/bootcache"
 	"distsim/internal/hunt"
 	"distsim/internal/run"
 	"distsim/sim"
@@ -35,7 +35,7 @@ func awaitStableFiles(t *testing.T) {
 	if err := syscall.Stat(t.TempDir(), &newest); err != nil {
 		t.Fatal(err)
 	}
-	for checkpoints.OfContent(&newest) == checkpoints.Unstable {
+	for bootcache.OfContent(&newest) == bootcache.Unstable {
 		runtime.Gosched()
 	}
 }
@@ -64,7 +64,7 @@ func edit(t *testing.T, p *project.Project, command string) {
 	t.Helper()
 	cmd := exec.Command("sh", "-ec", command)
 	cmd.Dir = p.Dir
-	cmd.Env = append(os.Environ(), "CACHE="+checkpoints.Override.Dir)
+	cmd.Env = append(os.Environ(), "CACHE="+bootcache.Override.Dir)
 	if out, err := cmd.CombinedOutput(); err != nil {
 		t.Fatalf("%s: %v: %s", command, err, out)
 	}
@@ -119,7 +119,7 @@ func TestStoreDependsOnTheTest(t *testing.T) {
 		"program": func(t *testing.T, _ *project.Project) {
 			t.Setenv("PATH", folder(t, map[string]string{"bin/true": shebang})+"/bin:"+os.Getenv("PATH"))
 		},
-		"cleared cache": func(*testing.T, *project.Project) { _ = checkpoints.Override.Clear() },
+		"cleared cache": func(*testing.T, *project.Project) { _ = bootcache.Override.Clear() },
 	} {
 		t.Run(name, func(t *testing.T) {
 			useCache(t)
@@ -164,7 +164,7 @@ func TestStoreKeepsNoResultWithUnknownInputs(t *testing.T) {
 }
 
 func TestStoreIsNilWithoutTheCache(t *testing.T) {
-	t.Setenv(checkpoints.Env, "off")
+	t.Setenv(bootcache.Env, "off")
 	if s := openStore(t, projectOf(folder(t, nil), script("user", project.Client, "true"))); s != nil {
 		t.Errorf("got %v, want nil", s)
 	}

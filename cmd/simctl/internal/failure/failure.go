@@ -29,7 +29,7 @@ type Options struct {
 	Cause    string // the name of the cause that shrinking must keep; "": any
 	Shrink   bool
 	Explain  bool             // with Shrink
-	TextOnly bool             // with Explain: see causes.Options
+	TextOnly bool             // with Explain: see counterfactual.Options
 	Rank     bool             // with Explain: find the unusual steps
 	Search   reduce.Options   // its Stop is that of the context
 	Against  *subject.Version // to compare the shrunk run with; may be nil

@@ -19,7 +19,7 @@ import (
 	"distsim/internal/dev/semanticstest"
 	"distsim/internal/dev/sweep"
 	"distsim/internal/dev/testlevel"
-	"distsim/internal/guests/checkpoints"
+	"distsim/internal/guests/bootcache"
 	"distsim/internal/hunt"
 	"distsim/internal/hunt/engine"
 	"distsim/internal/plan/planfile"
@@ -138,8 +138,8 @@ func TestSweepTheCacheOfBootsChangesNoRun(t *testing.T) {
 	})
 	for _, s := range testlevel.Pick(t, all[:1], some, all) {
 		t.Run(s.name, func(t *testing.T) {
-			checkpoints.Override = &checkpoints.Cache{Dir: t.TempDir(), Limit: checkpoints.DefaultLimit, Strict: true}
-			defer func() { checkpoints.Override = nil }()
+			bootcache.Override = &bootcache.Cache{Dir: t.TempDir(), Limit: bootcache.DefaultLimit, Strict: true}
+			defer func() { bootcache.Override = nil }()
 			test := s.open(t)
 			from, to := sweep.Few(t, 1, s.seeds(30), 1)
 			for seed := from; seed <= to; seed++ {
@@ -156,7 +156,7 @@ func TestSweepTheCacheOfBootsChangesNoRun(t *testing.T) {
 					t.Errorf("seed %d has the causes %q and the hash %x; its plan has %x without the cache", seed, causesOf(cached), cached.Hash, plain.Hash)
 				}
 			}
-			if checkpoints.Override.Size() == 0 {
+			if bootcache.Override.Size() == 0 {
 				t.Error("no run has used the cache")
 			}
 		})

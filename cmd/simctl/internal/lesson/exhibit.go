@@ -8,17 +8,17 @@ import (
 
 	"distsim/cmd/simctl/internal/whatif"
 	"distsim/internal/describe/story"
-	"distsim/internal/explain/causes"
+	"distsim/internal/explain/counterfactual"
 )
 
 // Exhibit is what a directive shows: lines, and below them a story, an explanation or a table.
 type Exhibit struct {
-	Lines []string            `json:"lines,omitempty"`
-	Story *story.Story        `json:"story,omitempty"`
-	Run   *whatif.Path        `json:"run,omitempty"` // that the story tells; nil for a recording
-	Why   *causes.Explanation `json:"why,omitempty"`
-	Table *Table              `json:"table,omitempty"`
-	Hint  string              `json:"hint,omitempty"` // about the site's controls; a terminal does not show it
+	Lines []string                    `json:"lines,omitempty"`
+	Story *story.Story                `json:"story,omitempty"`
+	Run   *whatif.Path                `json:"run,omitempty"` // that the story tells; nil for a recording
+	Why   *counterfactual.Explanation `json:"why,omitempty"`
+	Table *Table                      `json:"table,omitempty"`
+	Hint  string                      `json:"hint,omitempty"` // about the site's controls; a terminal does not show it
 
 	Stretch *Stretch `json:"stretch,omitempty"` // of Run
 	Beside  *Exhibit `json:"beside,omitempty"`  // a second run, to compare with

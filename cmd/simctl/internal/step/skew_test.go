@@ -9,7 +9,7 @@ import (
 
 	"distsim/cmd/simctl/internal/step"
 	"distsim/internal/describe/transcript"
-	"distsim/internal/explain/causes"
+	"distsim/internal/explain/counterfactual"
 	"distsim/internal/plan/planfile"
 	"distsim/internal/run"
 	"distsim/internal/shrink/reduce"
@@ -103,7 +103,7 @@ func TestCounterexamplesShowSkew(t *testing.T) {
 			wantIn(t, s.answer("show "+c.node), c.reading)
 			wantIn(t, s.answer("show"), c.reading)
 
-			why, err := causes.Explain(reduce.Subject{Run: office.Run}, r, "panic", causes.Options{Budget: 10_000})
+			why, err := counterfactual.Explain(reduce.Subject{Run: office.Run}, r, "panic", counterfactual.Options{Budget: 10_000})
 			if err != nil {
 				t.Fatal(err)
 			}

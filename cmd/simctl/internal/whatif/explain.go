@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"distsim/faults"
-	"distsim/internal/explain/causes"
+	"distsim/internal/explain/counterfactual"
 	"distsim/internal/explain/outline"
 	"distsim/internal/report/analysis"
 	"distsim/internal/run"
@@ -17,7 +17,7 @@ const shrinkBudget = 2_000_000
 
 // Explain shrinks the run and says why it violates a property. Parameters that are durations keep
 // their values, since a bound or a lease time is part of what the reader was told about the property.
-func (b *Branch) Explain(property string) (*causes.Explanation, error) {
+func (b *Branch) Explain(property string) (*counterfactual.Explanation, error) {
 	whole, err := b.Run()
 	if err != nil {
 		return nil, err

@@ -12,7 +12,7 @@ import (
 	"distsim/faults"
 	"distsim/internal/dev/sweep"
 	"distsim/internal/dev/testlevel"
-	"distsim/internal/explain/causes"
+	"distsim/internal/explain/counterfactual"
 	"distsim/internal/run"
 	"distsim/internal/shrink/reduce"
 	"distsim/scenarios"
@@ -80,7 +80,7 @@ func recorded(t *testing.T, s reduce.Subject, plan faults.Plan) *run.Result {
 
 func explanation(t *testing.T, s reduce.Subject, r *run.Result, property string, budget uint64) *summary {
 	t.Helper()
-	why, err := causes.Explain(s, r, property, causes.Options{Budget: budget})
+	why, err := counterfactual.Explain(s, r, property, counterfactual.Options{Budget: budget})
 	if err != nil {
 		t.Fatal(err)
 	}

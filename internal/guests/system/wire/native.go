@@ -22,7 +22,7 @@ const (
 	HandedOver                      // effect: the first process of an image has executed another program, as an entrypoint does at its end
 	CheckHealth                     // event: start one try of the health check; ID: its number
 	HealthChecked                   // effect; ID: that number; Name: why it has failed, or ""
-	Looked                          // effect: a checkpoints.Input; ID: the index of a mount; Name: the rest of the path; Time: the aspect; N: the fingerprint
+	Looked                          // effect: a bootcache.Input; ID: the index of a mount; Name: the rest of the path; Time: the aspect; N: the fingerprint
 	Divert                          // event, before Boot: the simulator gets the traffic for Local on loopback; its IP 0 is any, but yields to a socket; N: 1 for UDP
 	Forbidden                       // effect: Linux would have refused an access to the path Name; Data: its verb; ID: the user; N: the file's Owner; Time: its mode
 )

@@ -20,7 +20,7 @@ import (
 	"distsim/faults"
 	"distsim/internal/dev/testlevel"
 	"distsim/internal/guests"
-	"distsim/internal/guests/checkpoints"
+	"distsim/internal/guests/bootcache"
 	"distsim/internal/plan/settings"
 	simrun "distsim/internal/run"
 	"distsim/internal/semantics"
@@ -29,13 +29,13 @@ import (
 )
 
 // useCache gives the test an empty one.
-func useCache(t *testing.T) *checkpoints.Cache {
-	checkpoints.Override = &checkpoints.Cache{Dir: t.TempDir(), Limit: checkpoints.DefaultLimit, Eager: true, Strict: true}
-	t.Cleanup(func() { checkpoints.Override = nil })
-	return checkpoints.Override
+func useCache(t *testing.T) *bootcache.Cache {
+	bootcache.Override = &bootcache.Cache{Dir: t.TempDir(), Limit: bootcache.DefaultLimit, Eager: true, Strict: true}
+	t.Cleanup(func() { bootcache.Override = nil })
+	return bootcache.Override
 }
 
-func cachedFiles(c *checkpoints.Cache, suffix string) []string {
+func cachedFiles(c *bootcache.Cache, suffix string) []string {
 	files, _ := filepath.Glob(c.Dir + "/*/*" + suffix) // the pattern is valid
 	return files
 }
@@ -161,7 +161,7 @@ func size(t *testing.T, file string) int {
 
 func TestARepeatedRunHasNoRealProcess(t *testing.T) {
 	useCache(t)
-	discards := checkpoints.CountDiscards()
+	discards := bootcache.CountDiscards()
 	var processes []int
 	c := cachedRun{node: supervised(probe(t), "await_sigterm"), sharing: cached}
 	c.probe = func() { processes = append(processes, len(descendants(os.Getpid()))-1) }
@@ -209,7 +209,7 @@ func TestDamageToTheCacheChangesNoRun(t *testing.T) {
 				c.snapshot(file)
 			}
 		}
-		discards := checkpoints.CountDiscards()
+		discards := bootcache.CountDiscards()
 		if got, logs := (cachedRun{node: node, sharing: cached}).run(t); got.Hash != want.Hash {
 			t.Errorf("%s: the run differs, and prints %q", name, logs)
 		}
@@ -217,7 +217,7 @@ func TestDamageToTheCacheChangesNoRun(t *testing.T) {
 			t.Errorf("%s: no discarded entry was counted", name)
 		}
 	}
-	*useCache(t) = checkpoints.Cache{Dir: "/dev/full", Limit: checkpoints.DefaultLimit, Eager: true}
+	*useCache(t) = bootcache.Cache{Dir: "/dev/full", Limit: bootcache.DefaultLimit, Eager: true}
 	if got, logs := (cachedRun{node: node, sharing: cached}).run(t); got.Hash != want.Hash {
 		t.Errorf("without a folder the run differs, and prints %q", logs)
 	}

@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/internal/explain/causes"
+	"distsim/internal/explain/counterfactual"
 	"distsim/internal/report/analysis"
 	"distsim/internal/run"
 	"distsim/internal/shrink/reduce"
@@ -155,13 +155,13 @@ func TestExplanationNeedsTheReset(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	var resets []causes.Step
+	var resets []counterfactual.Step
 	for _, s := range f.Why.Steps {
 		if strings.Contains(s.Text, "its connection is reset") {
 			resets = append(resets, s)
 		}
 	}
-	if size := f.Search.Size(); size.Faults != 1 || len(resets) != 1 || resets[0].Without != causes.Needed {
+	if size := f.Search.Size(); size.Faults != 1 || len(resets) != 1 || resets[0].Without != counterfactual.Needed {
 		t.Errorf("got %v and the steps %+v, want only the reset, told once and needed", size, f.Why.Steps)
 	}
 }

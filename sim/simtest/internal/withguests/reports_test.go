@@ -19,7 +19,7 @@ import (
 	"distsim/internal/describe/story"
 	"distsim/internal/describe/transcript"
 	"distsim/internal/dev/reporttest"
-	"distsim/internal/explain/causes"
+	"distsim/internal/explain/counterfactual"
 	"distsim/internal/report/analysis"
 	"distsim/internal/report/page"
 	"distsim/internal/run"
@@ -155,7 +155,7 @@ func TestFailureIsShrunkAndExplainedWithinItsBudget(t *testing.T) {
 	if size := f.Search.Size(); size.Faults != 1 || f.Why.Unusual == nil {
 		t.Errorf("got %v and the unusual steps %v, want 1 fault and a ranking", size, f.Why.Unusual)
 	}
-	if !slices.ContainsFunc(f.Why.Steps, func(s causes.Step) bool { return s.Without == causes.Needed }) {
+	if !slices.ContainsFunc(f.Why.Steps, func(s counterfactual.Step) bool { return s.Without == counterfactual.Needed }) {
 		t.Error("no event is needed, want the crash")
 	}
 	var text strings.Builder

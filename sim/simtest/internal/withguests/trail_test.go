@@ -12,7 +12,7 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/dev/reporttest"
-	"distsim/internal/explain/causes"
+	"distsim/internal/explain/counterfactual"
 	"distsim/internal/report/analysis"
 	"distsim/internal/run"
 	"distsim/internal/shrink/reduce"
@@ -84,7 +84,7 @@ func replaying(cfg simtest.Config, build func(*sim.World)) reduce.Subject {
 }
 
 // explain analyzes a failed run as it is, with no reruns but those that test its faults.
-func explain(t *testing.T, cfg simtest.Config, build func(*sim.World), failed *simtest.Outcome) (*causes.Explanation, string) {
+func explain(t *testing.T, cfg simtest.Config, build func(*sim.World), failed *simtest.Outcome) (*counterfactual.Explanation, string) {
 	t.Helper()
 	f, err := reporttest.Analyze(replaying(cfg, build), failed.Plan, analysis.Options{Property: failed.Findings[0].Property, Explain: true, Budget: analysis.Budget{Later: 1}})
 	if err != nil {
@@ -137,7 +137,7 @@ func TestUntestedFaultsOfGuestsAreMarkedOrCounted(t *testing.T) {
 		t.Fatal(err)
 	}
 	check(t, f.Why.Tested, "Not tested")
-	marked := slices.DeleteFunc(f.Why.Steps, func(s causes.Step) bool { return !s.Fault })
+	marked := slices.DeleteFunc(f.Why.Steps, func(s counterfactual.Step) bool { return !s.Fault })
 	if len(marked) == 0 || f.Why.MoreFaults == 0 || len(marked)+f.Why.MoreFaults != len(plan) {
 		t.Errorf("got %d steps that are faults and %d more faults, want %d in all", len(marked), f.Why.MoreFaults, len(plan))
 	}
@@ -154,7 +154,7 @@ func TestFaultWithoutWhichTheRunFailsInAnotherWay(t *testing.T) {
 	}
 	crash := faults.Entry{At: sim.Time(350 * time.Millisecond), For: 10 * time.Millisecond, Fault: faults.Crash{Target: faults.On(sim.Server(1))}}
 	why, text := explain(t, cfg, build, replay(t, cfg, build, crash))
-	if !slices.ContainsFunc(why.Steps, func(s causes.Step) bool { return s.Fault && s.Instead == "check" }) {
+	if !slices.ContainsFunc(why.Steps, func(s counterfactual.Step) bool { return s.Fault && s.Instead == "check" }) {
 		t.Errorf("want a crash without which the run violates check: %+v", why.Steps)
 	}
 	check(t, text, "without it this does not happen")

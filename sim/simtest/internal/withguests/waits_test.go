@@ -16,7 +16,7 @@ import (
 	"distsim/internal/describe/story"
 	"distsim/internal/dev/evidencetest"
 	"distsim/internal/doubt"
-	"distsim/internal/explain/causes"
+	"distsim/internal/explain/counterfactual"
 	"distsim/internal/report/analysis"
 	"distsim/internal/report/shrunk"
 	"distsim/internal/run"
@@ -293,7 +293,7 @@ func TestWaitsAreInExplanationsAndPages(t *testing.T) {
 	system := stuckSystem(nil, broker.Node(""), consumer.Node("patient"))
 	r := stuckRun(t, system, "audit", brokerLosesPower)
 	check(t, pageOf(t, r), line)
-	why, err := causes.Explain(reduce.Subject{Run: system.Run}.BriefFor(r), r, "audit", causes.Options{Stop: func() bool { return true }})
+	why, err := counterfactual.Explain(reduce.Subject{Run: system.Run}.BriefFor(r), r, "audit", counterfactual.Options{Stop: func() bool { return true }})
 	if err != nil {
 		t.Fatal(err)
 	}
