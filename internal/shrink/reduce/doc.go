@@ -27,7 +27,11 @@
 // repertoire.go has their faults. Reduce removes what it can from each plan that they find. The last stage polishes a
 // small plan with other seeds (roles.go) and with walk.
 //
-// Only if that fails does it edit the schedule itself; see internal/shrink/reorder. It does not do so under the faults of a plain
+// The ways overlap, and a small change of one gives other plans for many failures, some larger and some smaller. So judge
+// a change by the whole zoo, and by a failure that needs the way: without depose, seed 120 of the README's test with local
+// reads has no plain plan, for example.
+//
+// Only if it finds no plain plan does it edit the schedule itself; see internal/shrink/reorder. It does not do so under the faults of a plain
 // plan, since late messages then replace the partition that explains the failure.
 //
 // With guests, Reduce shrinks scenes as scenes: it plays a few of them at the start of runs with other seeds, and removes single faults
