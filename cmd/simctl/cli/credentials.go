@@ -34,5 +34,5 @@ var (
 		`^m(ax|in)_\w+=\d+$|^[^=]*=(true|false|none|(en|dis)abled|required|optional|(\d+(\.\d+)?(ns|us|ms|s|m|h))+)$`)
 
 	// namesData matches a NAME=VALUE whose value is the name of a header or of a key of data, and so is a word.
-	namesData = lazyregexp.New(`(?i)^([^=]*_)?(header|(sort|partition|shard|routing|cache|foreign|group|order|index|range|row|lock)_keys?)=[a-z_,-]{1,31}$`)
+	namesData = lazyregexp.New(`(?i)^([^=]*[_.-])?(header|(sort|partition|shard|routing|cache|foreign|group|order|index|range|row|lock)_keys?)=[a-z_.,-]{1,31}\d{0,2}$`)
 )

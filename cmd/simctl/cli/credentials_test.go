@@ -18,7 +18,7 @@ func TestCredentialsAreToldFromSettings(t *testing.T) {
 	settings := []string{
 		"SORT_KEY=created_at", "SESSION_TIMEOUT=1500ms", "AUTH_MODE=disabled", "AUTH=disabled", "SESSION_IDLE=1m30s", "MAX_TOKENS=100000",
 		"TOKEN_FILE=/run/token", "DATABASE_URL=postgres://app@db:5432/shop", "BYPASS=caches", "KIND=on-disk", "API_TOKEN=",
-		"AUTH_HEADER=X-Api-Key",
+		"AUTH_HEADER=X-Api-Key", "auth.header=X-Api-Key", "ROUTING_KEY=orders.created", "SORT_KEY=col2",
 	}
 	for want, entries := range map[bool][]string{true: credentials, false: settings} {
 		for _, entry := range entries {
