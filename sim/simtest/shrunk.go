@@ -156,14 +156,15 @@ func (r *runner) steps(t testing.TB, o *Outcome, budget time.Duration, isShrunk 
 		if line := progress.line(); line != "" {
 			fmt.Print(printable("%s", line))
 		}
-		return false
+		return t.Failed() != failedBefore
 	}}
 	if r.cfg.Parallel {
 		search.Width = runtime.GOMAXPROCS(0)
 	}
+	ranking := false
 	stop := func() string {
 		switch {
-		case t.Failed() != failedBefore:
+		case ranking && t.Failed() != failedBefore:
 			return "the test has failed in a rerun"
 		case late():
 			return whyStopped()
@@ -183,7 +184,11 @@ func (r *runner) steps(t testing.TB, o *Outcome, budget time.Duration, isShrunk 
 			late = deadline(t) // a slow search must not cost the explanation too
 			return found, err
 		},
-		AroundRanking: func(rank func()) { apart(rank) }, // ranking skips steps, which an assertion of the test may not survive
+		AroundRanking: func(rank func()) {
+			ranking = true
+			apart(rank)                        // ranking skips steps, which an assertion of the test may not survive
+			ranking, late = false, deadline(t) // neither that nor a slow ranking must cost the baseline
+		},
 	}
 	if isShrunk {
 		steps.Shrink = analysis.AsItIs

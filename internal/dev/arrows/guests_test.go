@@ -14,7 +14,7 @@ import (
 )
 
 // asksForGuests matches a test of whether a run has guests, or of which kind they are.
-var asksForGuests = regexp.MustCompile(`\.Guests\.(Any|Go|Native|Console)\b|\.Console\b|Coverage\.Guests\b|len\(\S*\.Guests\(\)\)|HasConsoles\(|hasGuests :=`)
+var asksForGuests = regexp.MustCompile(`\.Guests\.(Any|Go|Native|Console)\b|\.Console\b|\b(c|Coverage)\.Guests\b|len\(\S*\.Guests\(\)\)|HasConsoles\(|hasGuests :=`)
 
 // forPrograms are the folders and files of the code for programs, and those that are no part of the product.
 var forPrograms = []string{
@@ -37,7 +37,7 @@ var excuses = map[string]excuse{
 	"internal/hunt/doubts.go":                     {1, "stored totals say only whether a hunt had guests, and not what its runs cost"},
 	"internal/hunt/engine/doubts.go":              {1, "it announces the sample of those totals"},
 	"internal/report/page/items.go":               {1, "an exported run has no facts, only its trace"},
-	"internal/run/coverage.go":                    {1, "it fills in those totals"},
+	"internal/run/coverage.go":                    {4, "it fills in those totals; guests have their own checks of recovery, and so other doubts about it"},
 	"sim/simtest/adapt.go":                        {1, "only guests have the run without faults from which their checks are learned"},
 	"sim/simtest/internal/timescale/timescale.go": {2, "it hands a world with guests to the code that measures programs"},
 }

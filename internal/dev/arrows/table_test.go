@@ -61,7 +61,7 @@ const (
 	guestTypes = internal + "guests"
 	guestTrace = internal + "guests/guesttrace"
 	guestViews = internal + "guests/observed"
-	bootCache  = internal + "guests/checkpoints"
+	bootCache  = internal + "guests/bootcache"
 	checkpoint = internal + "guests/checkpoint"
 	oci        = internal + "guests/oci"
 	rootfs     = internal + "guests/rootfs"

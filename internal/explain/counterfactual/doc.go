@@ -1,7 +1,7 @@
 // Package counterfactual explains a small run that broke a promise: what was promised, what led to the end,
 // and what it takes.
 //
-//	why, err := causes.Explain(subject, result, "linearizable", counterfactual.Options{})
+//	why, err := counterfactual.Explain(subject, result, "linearizable", counterfactual.Options{})
 //	why.WriteText(os.Stdout, 80)
 //
 // The steps are those of package outline, which tests the faults. Unless only the

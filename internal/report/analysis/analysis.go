@@ -107,7 +107,11 @@ func (a *analyzer) search(o reduce.Options, stop Stop) (found shrink.Found, why 
 	if a.o.Cause != "" {
 		s, failed = cause.Only(s, failed, a.o.Property, a.o.Cause)
 	}
-	g, own := budget.guard(failed, 1), o.Stop
+	parts := time.Duration(1)
+	if a.o.Shrink == FewFaults { // a caller may search like this for each of many inputs
+		parts = laterSteps
+	}
+	g, own := budget.guard(failed, parts), o.Stop
 	o.Budget, o.Enough = budget.Search, budget.Time.after(budget.Time.share(forPolishing))
 	o.Stop = g.stop(func() bool { return own != nil && own() || stop.now() })
 	s = searched(g.subject(s))
@@ -166,14 +170,14 @@ func (a *analyzer) rank(overrun, stopped string) {
 			o.Spent = budget.Time.spent(budget.Time.left(forRanking) * 3 / 4)
 			overrun = a.findUnusual(o, stop)
 		}
+		if a.Why.Unusual == nil {
+			stopped = cmp.Or(stopped, stop())
+		}
 	}
 	if a.o.AroundRanking != nil {
 		a.o.AroundRanking(step)
 	} else {
 		step()
-	}
-	if a.Why.Unusual == nil {
-		stopped = cmp.Or(stopped, stop())
 	}
 	switch {
 	case overrun != "":
