@@ -10,6 +10,7 @@ import (
 	"os"
 	"os/exec"
 	"slices"
+	"strings"
 	"time"
 
 	"distsim/internal/dev/testlevel"
@@ -23,30 +24,46 @@ var core = []string{
 	"./internal/explain/...", "./internal/report/...", "./internal/hunt/...",
 }
 
-// A step is a go command, with the level of its tests.
-type step struct {
-	what, level string
-	args        []string
+// ofPrograms are the packages that build and run guests, or need a browser.
+var ofPrograms = []string{
+	"./internal/guests/...", "./sim/guest/...", "./sim/simtest/internal/withguests", "./scenarios/internal/guestkits",
+	"./cmd/simctl/internal/compose/...", "./cmd/simctl/internal/laws", "./cmd/simctl/internal/maelstrom/...",
+	"./cmd/simctl/internal/page/...", "./cmd/simctl/internal/site/...", "./cmd/simctl/internal/stress/...",
 }
 
-var steps = []step{
-	{"vet", "quick", []string{"vet", "./..."}},
-	{"the determinism linter", "quick", []string{"run", "./cmd/simlint"}},
-	{"the quick tests of all packages", "quick", []string{"test", "-vet=off", "./..."}},
-	{"the costly tests of the core", "costly", slices.Concat([]string{"test", "-vet=off"}, core)},
-}
+var began = time.Now()
 
 func main() {
-	began := time.Now()
-	for _, s := range steps {
-		fmt.Printf("=== %s (at %v)\n", s.what, time.Since(began).Round(time.Second))
-		cmd := exec.Command("go", s.args...)
-		cmd.Env = append(os.Environ(), testlevel.Variable+"="+s.level)
-		cmd.Stdout, cmd.Stderr = os.Stdout, os.Stderr
-		if err := cmd.Run(); err != nil {
-			fmt.Fprintf(os.Stderr, "=== failed: %s: %v\n", s.what, err)
-			os.Exit(1)
-		}
-	}
+	skipped := packages(slices.Concat(core, ofPrograms)...)
+	others := slices.DeleteFunc(packages("./..."), func(p string) bool { return slices.Contains(skipped, p) })
+	step("vet", "quick", "vet", "./...")
+	step("the determinism linter", "quick", "run", "./cmd/simlint")
+	step("the costly tests of the core", "costly", slices.Concat([]string{"test", "-vet=off"}, core)...)
+	step("the quick tests of the other packages", "quick", slices.Concat([]string{"test", "-vet=off"}, others)...)
 	fmt.Printf("=== passed in %v\n", time.Since(began).Round(time.Second))
+}
+
+// packages lists those that match some patterns.
+func packages(patterns ...string) []string {
+	cmd := exec.Command("go", append([]string{"list"}, patterns...)...)
+	cmd.Stderr = os.Stderr
+	out, err := cmd.Output()
+	check("go list", err)
+	return strings.Fields(string(out))
+}
+
+// step runs a go command, with a level for its tests.
+func step(what, level string, args ...string) {
+	fmt.Printf("=== %s (at %v)\n", what, time.Since(began).Round(time.Second))
+	cmd := exec.Command("go", args...)
+	cmd.Env = append(os.Environ(), testlevel.Variable+"="+level)
+	cmd.Stdout, cmd.Stderr = os.Stdout, os.Stderr
+	check(what, cmd.Run())
+}
+
+func check(what string, err error) {
+	if err != nil {
+		fmt.Fprintf(os.Stderr, "=== failed: %s: %v\n", what, err)
+		os.Exit(1)
+	}
 }
