@@ -21,7 +21,7 @@ var core = []string{
 	"./sim", "./sim/examples", "./sim/simtest/internal/availability", "./sim/simtest/internal/guarantees",
 	"./nodes/...", "./faults/...", "./checker/...", "./scenarios", "./scenarios/examples", "./scenarios/protocoltest",
 	"./internal/plan/...", "./internal/check/...", "./internal/describe/...", "./internal/run/...", "./internal/shrink/...",
-	"./internal/explain/...", "./internal/report/...", "./internal/hunt/...",
+	"./internal/explain/...", "./internal/report/...", "./internal/hunt/...", "./internal/dev/arrows",
 }
 
 // ofPrograms are the packages that build and run guests, or need a browser.

@@ -1,4 +1,4 @@
-// These tests use packages that import causes. Next to its internal tests, they would make go test compile those a second time.
+// These tests use packages that import counterfactual. Next to its internal tests, they would make go test compile those a second time.
 
 package counterfactual_test
 

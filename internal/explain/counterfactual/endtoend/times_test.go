@@ -52,7 +52,7 @@ func afterTick(t *testing.T, odds int) *counterfactual.Explanation {
 		}
 	}}
 	crash := faults.Entry{Fault: faults.Crash{Target: faults.On(sim.Server(1))}, For: 10 * time.Millisecond,
-		After: sim.Identity{Subject: sim.OfTimer, Node: sim.Server(1), Name: "causes_test.tick", K: 1}}
+		After: sim.Identity{Subject: sim.OfTimer, Node: sim.Server(1), Name: "counterfactual_test.tick", K: 1}}
 	for seed := uint64(1); seed <= 10*uint64(odds); seed++ {
 		r, err := system.Run(faults.Plan{Version: faults.Version, Seed: seed, Faults: []faults.Entry{crash}}, run.Options{Records: true})
 		if err != nil {

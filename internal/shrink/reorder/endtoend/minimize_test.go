@@ -1,4 +1,4 @@
-// These tests use packages that import minimize. Next to its internal tests, they would make go test compile those a second time.
+// These tests use packages that import reorder. Next to its internal tests, they would make go test compile those a second time.
 package reorder_test
 
 import (
@@ -58,7 +58,7 @@ var examples = []example{
 	}, 6, "keep-subset"},
 	{"a crash within a step", indexFirst, "intact", kinds("crash pause loss"), func(s *run.System) {
 		s.Model.CrashModels = []sim.CrashModel{sim.KeepAll}
-		step := sim.Identity{Subject: sim.OfMessage, Node: sim.Client(2), Peer: primary, Name: "minimize_test.add", K: 20}
+		step := sim.Identity{Subject: sim.OfMessage, Node: sim.Client(2), Peer: primary, Name: "reorder_test.add", K: 20}
 		s.Script = func(uint64) []faults.Entry {
 			return []faults.Entry{{Fault: faults.Crash{Target: faults.On(primary), Model: sim.KeepAll, BeforeEffect: 2}, After: step, For: 200 * ms}}
 		}
@@ -161,7 +161,7 @@ func TestSearchKeepsToWhatItIsAsked(t *testing.T) {
 }
 
 func override(purpose sim.Purpose, kind sim.OutcomeKind, value int64) faults.Plan {
-	id := sim.Identity{Subject: sim.OfMessage, Node: primary, Peer: backup, Name: "minimize_test.ping", K: 1, Purpose: purpose}
+	id := sim.Identity{Subject: sim.OfMessage, Node: primary, Peer: backup, Name: "reorder_test.ping", K: 1, Purpose: purpose}
 	return faults.Plan{Version: faults.Version, Seed: 1, Faults: []faults.Entry{}, Overrides: []faults.Override{{ID: id, Kind: kind, Value: value}}}
 }
 

@@ -118,3 +118,11 @@ func firstSuccess(h []history.Op) (first *history.Op) {
 	}
 	return first
 }
+
+// haveTerms reports whether three guest servers or more have shown a role and a term.
+func haveTerms(w *sim.World) bool {
+	lacks := func(m *guests.Machine) bool {
+		return !sim.NodeID(m.ID).IsServer() || !slices.Contains(m.Shown, "role") || !slices.Contains(m.Shown, "term")
+	}
+	return len(slices.DeleteFunc(slices.Clone(w.Internals().Guests()), lacks)) >= 3
+}

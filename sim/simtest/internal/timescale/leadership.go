@@ -3,7 +3,6 @@ package timescale
 import (
 	"slices"
 
-	"distsim/internal/guests"
 	"distsim/internal/plan/leading"
 	"distsim/internal/plan/settings"
 	"distsim/sim"
@@ -59,12 +58,4 @@ func (l *leadership) isElected(w *sim.World, replicas bool) bool {
 		peers := slices.DeleteFunc(w.Servers(), func(to sim.NodeID) bool { return !isPeer(from, to) })
 		return len(peers) >= 2
 	})
-}
-
-// haveTerms reports whether three guest servers or more have shown a role and a term.
-func haveTerms(w *sim.World) bool {
-	lacks := func(m *guests.Machine) bool {
-		return !sim.NodeID(m.ID).IsServer() || !slices.Contains(m.Shown, "role") || !slices.Contains(m.Shown, "term")
-	}
-	return len(slices.DeleteFunc(slices.Clone(w.Internals().Guests()), lacks)) >= 3
 }
