@@ -19,22 +19,21 @@ import (
 // core are the packages whose costly tests need only Go, and no guests.
 var core = []string{
 	"./sim", "./sim/examples", "./sim/simtest/internal/availability", "./sim/simtest/internal/guarantees",
-	"./nodes/...", "./faults/...", "./checker/...", "./scenarios", "./scenarios/examples", "./scenarios/protocoltest",
+	"./nodes/...", "./faults/...", "./checker/...", "./scenarios", "./scenarios/examples",
 	"./internal/plan/...", "./internal/check/...", "./internal/describe/...", "./internal/run/...", "./internal/shrink/...",
 	"./internal/explain/...", "./internal/report/...", "./internal/hunt/...", "./internal/dev/arrows",
 }
 
-// ofPrograms are the packages that build and run guests, or need a browser.
-var ofPrograms = []string{
+// forTheGate are the packages that build and run guests, and the parts of simctl, whose package cli tests them together.
+var forTheGate = []string{
 	"./internal/guests/...", "./sim/guest/...", "./sim/simtest/internal/withguests", "./scenarios/internal/guestkits",
-	"./cmd/simctl/internal/compose/...", "./cmd/simctl/internal/laws", "./cmd/simctl/internal/maelstrom/...",
-	"./cmd/simctl/internal/page/...", "./cmd/simctl/internal/site/...", "./cmd/simctl/internal/stress/...",
+	"./cmd/simctl/internal/...",
 }
 
 var began = time.Now()
 
 func main() {
-	skipped := packages(slices.Concat(core, ofPrograms)...)
+	skipped := packages(slices.Concat(core, forTheGate)...)
 	others := slices.DeleteFunc(packages("./..."), func(p string) bool { return slices.Contains(skipped, p) })
 	step("vet", "quick", "vet", "./...")
 	step("the determinism linter", "quick", "run", "./cmd/simlint")
