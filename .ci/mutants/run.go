@@ -150,7 +150,7 @@ func (r *runner) run(cpu time.Duration, env ...string) (string, *os.ProcessState
 	limited := fmt.Sprintf(`ulimit -t %d && ulimit -d %d && exec "$@"`, cpu/time.Second, memoryKiB)
 	cmd := exec.Command("sh", "-c", limited, "sh", r.binary(), "-test.v", "-test.run=^("+r.test+")$", "-test.timeout="+(20*cpu).String())
 	cmd.Dir = dir
-	cmd.Env = slices.Concat(os.Environ(), env, []string{"SIM_SHRINK=0", "TMPDIR=" + filepath.Dir(dir)})
+	cmd.Env = slices.Concat(os.Environ(), env, []string{"SIM_SHRINK=0", "SIM_WORKERS=0", "TMPDIR=" + filepath.Dir(dir)})
 	out, err := cmd.CombinedOutput()
 	if cmd.ProcessState == nil {
 		return "", nil, err

@@ -8,7 +8,10 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime"
+	"runtime/debug"
 	"strconv"
+	"strings"
 	"time"
 
 	"distsim/internal/child"
@@ -49,6 +52,18 @@ func session(pid int, script string) error {
 		return fmt.Errorf("dlv: %w", err)
 	}
 	return nil
+}
+
+// Watches reports whether this process may be in a debugger: one traces it, or it was compiled for one.
+func Watches() bool {
+	if info, ok := debug.ReadBuildInfo(); ok {
+		for _, s := range info.Settings {
+			if s.Key == "-gcflags" && strings.Contains(s.Value, "-N") {
+				return true
+			}
+		}
+	}
+	return runtime.GOOS == "linux" && tracedProcess("self")
 }
 
 // tracedProcess is false only if Linux says that a process has no tracer.

@@ -13,6 +13,7 @@
 //   - verdict.go judges their sum, and doubts.go decides the reasons to distrust a pass.
 //   - summary.go has the rows that every front end prints below its verdict.
 //   - loop.go runs seeds in parallel for a front end, and enters them in order.
+//   - ahead.go lets other processes run the next seeds of a front end that takes them one by one.
 //   - test.go describes a test that simctl runs; baseline.go and cost.go make its run without faults.
 //
 // This folder is the stage of many seeds. It also has:

@@ -2,6 +2,7 @@ package hunt
 
 import (
 	"cmp"
+	"math"
 	"time"
 
 	"distsim/internal/plan/matrix"
@@ -87,6 +88,19 @@ func (s *Session) done() float64 {
 		return max(share, float64(WorkTime(s.work))/float64(cpu.Time))
 	}
 	return share
+}
+
+// Outlook estimates how many runs are left, and the time of each in one process. Both are 0 until a run has ended.
+func (s *Session) Outlook() (runs uint64, each time.Duration) {
+	b := s.Budget
+	if b == nil || s.ran == 0 {
+		return 0, 0
+	}
+	each = max(WorkTime(s.work), b.Last.Sub(b.Began), time.Microsecond) / time.Duration(s.ran)
+	if s.Limits.Owed == 0 { // a limit of time ends the hunt
+		return math.MaxUint32, each
+	}
+	return uint64(min(math.Ceil(float64(s.ran)*max(1/s.done()-1, 0)), math.MaxUint32)), each
 }
 
 // TooSlow reports whether go test's timeout has kept the test from making the runs that it owes.

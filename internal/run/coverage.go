@@ -89,8 +89,8 @@ type Coverage struct {
 	Audience advice.Audience   `json:"-"` // of the advice in its lines; it is not part of the API
 	Attempts evidence.Attempts `json:"-"` // not part of the API
 
-	explained bool // a run has a violation, which may be why nothing has succeeded
-	abandoned bool // a run has ended at a limit of the simulation, so it is inconclusive even if nothing has succeeded
+	Explained bool `json:"-"` // a run has a violation, which may be why nothing has succeeded
+	Abandoned bool `json:"-"` // a run has ended at a limit of the simulation, so it is inconclusive even if nothing has succeeded
 }
 
 // Mark is a situation that the code under test has a name for: env.Reached.
@@ -113,8 +113,8 @@ func (t *attempt) coverage(h []history.Op) *Coverage {
 	t.coverStart(c, h)
 	c.ofRestarts(t.world, t.plan.Start)
 	c.Settled, c.Late = t.audit.settled, t.overtime.late
-	c.Watched, c.explained = t.restarts, t.broken || len(t.world.Violations()) > 0
-	c.abandoned = endedAtSharedVolume(t.world)
+	c.Watched, c.Explained = t.restarts, t.broken || len(t.world.Violations()) > 0
+	c.Abandoned = endedAtSharedVolume(t.world)
 	drawn := faults.Model{}
 	if t.drawn {
 		drawn = t.system.Model
@@ -125,7 +125,7 @@ func (t *attempt) coverage(h []history.Op) *Coverage {
 		c.Starved = 1
 	}
 	disturbedHandlers := t.drawn && !c.Guests && sum(c.Faults, anyKind).Struck > 0
-	if disturbedHandlers && t.complete && c.NeedsSuccess && !c.explained && t.neverServedAgain() {
+	if disturbedHandlers && t.complete && c.NeedsSuccess && !c.Explained && t.neverServedAgain() {
 		c.NeverServedAgain = 1
 	}
 	if t.outages != nil && len(h) > 0 {
@@ -267,8 +267,8 @@ func (c *Coverage) Add(other *Coverage) {
 	c.Started = c.Started.plus(other.Started)
 	c.Settled, c.Late = c.Settled.plus(other.Settled), c.Late.plus(other.Late)
 	c.Watched = c.Watched.plus(other.Watched)
-	c.explained = c.explained || other.explained
-	c.abandoned = c.abandoned || other.abandoned
+	c.Explained = c.Explained || other.Explained
+	c.Abandoned = c.Abandoned || other.Abandoned
 	count(&c.Errors, other.Errors...)
 	count(&c.Recipes, other.Recipes...)
 	c.unserved(other.Unserved...)

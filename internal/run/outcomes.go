@@ -41,7 +41,7 @@ func sumOutcomes(a, b *Coverage) *Outcomes {
 // use the Antithesis SDK.
 func (c *Coverage) Vacuous() (_ doubt.Doubt, found bool) {
 	switch {
-	case !c.NeedsSuccess || c.Operations == 0 || c.Outcomes == nil || c.abandoned:
+	case !c.NeedsSuccess || c.Operations == 0 || c.Outcomes == nil || c.Abandoned:
 		return doubt.Doubt{}, false
 	case c.Outcomes.OK > 0:
 		if d, found := c.neverServed(); found {
@@ -53,7 +53,7 @@ func (c *Coverage) Vacuous() (_ doubt.Doubt, found bool) {
 	if len(c.Errors) > 0 {
 		d.Remedy = advice.AwaitSlowStart.For(c.Audience)
 	}
-	if c.explained {
+	if c.Explained {
 		d.Remedy = ""
 	}
 	return d.With(" in %s (%d failed, %d unknown)%s%s",

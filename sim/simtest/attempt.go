@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"testing"
+	"time"
 
 	"distsim/faults"
 	"distsim/internal/evidence"
@@ -47,8 +48,12 @@ func (r *runner) try(t testing.TB, a attempt) (passed *Outcome) {
 	return nil
 }
 
-// judge runs a plan, records it if it fails, and enters it in the hunt. The outcome is nil if the test has skipped the run.
+// judge runs a plan, records it if it fails, and enters it in the hunt. The outcome is nil if the test has skipped the run,
+// or a worker has passed it.
 func (r *runner) judge(t testing.TB, a attempt) (*Outcome, hunt.Standing, error) {
+	if r.adopt(a) {
+		return nil, hunt.IsPassed, nil
+	}
 	tr, err := r.firstRun(t, a)
 	if err != nil {
 		t.Helper()
@@ -75,7 +80,10 @@ func (r *runner) judge(t testing.TB, a attempt) (*Outcome, hunt.Standing, error)
 		return nil, hunt.IsPassed, nil
 	}
 	if isSeed {
-		r.examine(t, o.Result, a)
+		if !o.Failed() {
+			r.noteSample(a, o.Result)
+		}
+		r.examine(t, o.Result, a, r.placeOf(a))
 		r.seen.enter(o)
 		r.ballast.after(r.started.Load())
 	}
@@ -94,9 +102,13 @@ func (r *runner) judge(t testing.TB, a attempt) (*Outcome, hunt.Standing, error)
 // firstRun executes a plan, and names its seed if that takes long.
 func (r *runner) firstRun(t testing.TB, a attempt) (*trial, error) {
 	opt := run.Options{Records: a.whole, Cells: r.control(a), Shortcuts: run.Shortcuts{Messages: r.watchesMessages}}
-	say := func(line string) { fmt.Print(printable("simtest: %s: %s\n", r.site.test, line)) }
-	defer r.slow.Watch(a.plan.Seed, 0, say).Stop()
+	defer r.watchSeed(a.plan.Seed).Stop()
 	return r.execute(t, a, opt)
+}
+
+// watchSeed names a seed if the timer is not stopped soon.
+func (r *runner) watchSeed(seed uint64) *time.Timer {
+	return r.slow.Watch(seed, 0, func(line string) { fmt.Print(printable("simtest: %s: %s\n", r.site.test, line)) })
 }
 
 // execute runs a plan. The trial may be nil after an error.
@@ -140,6 +152,7 @@ func (r *runner) report(t testing.TB, o *Outcome, a attempt) {
 	var text string
 	interrupts.hold()
 	defer interrupts.release(func() { sayLast(t, text) })
+	r.workers.rest()
 	r.ballast.allocate() // a failure is followed by many runs
 	r.looks.Add(o.Result)
 	r.confirm(t, o, a)

@@ -36,7 +36,7 @@ func checksOfRapid() uint64 {
 }
 
 // batches makes one search of many calls of rapid.Check. rapid takes its number of checks and its seed only from flags,
-// which a test must not set while others run in parallel. So batches continues the sequence of -rapid.seed itself, and
+// which a test must not set while others run in parallel. So batches continues the sequence of seeds itself, and
 // stands in for the testing.T to correct rapid's messages.
 type batches struct {
 	*testing.T
@@ -44,7 +44,7 @@ type batches struct {
 
 	checks    uint64 // that rapid has begun
 	earlier   uint64 // those of earlier batches
-	seed      uint64 // of the latest check, with -rapid.seed
+	seed      uint64 // of the latest check
 	shrinking bool
 }
 
@@ -84,6 +84,8 @@ func (b *batches) prepare(t *rapid.T) bool {
 		b.shrinking = true
 	case b.hasAllRuns() && b.search.failing == nil:
 		return false
+	case b.checks == 0:
+		b.seed, b.checks = seedOf(t), 1
 	default:
 		b.seed += b.checks // as rapid does
 		b.checks++
@@ -94,7 +96,12 @@ func (b *batches) prepare(t *rapid.T) bool {
 	return true
 }
 
-func (b *batches) continuesSeed() bool { return b.earlier > 0 && rapidFlag[uint64]("seed") != 0 }
+func (b *batches) continuesSeed() bool { return b.earlier > 0 }
+
+// A check is one of rapid's. The seeds of its checks grow by 1, 2, 3 and so on.
+type check struct{ Seed, Step uint64 }
+
+func (c check) next() check { return check{c.Seed + c.Step + 1, c.Step + 1} }
 
 // hasTimeToShrink is rapid's own rule, which it applies only to a plain testing.T.
 func (b *batches) hasTimeToShrink() bool {

@@ -40,8 +40,14 @@ func Check(t *testing.T, cfg Config, build func(w *sim.World)) {
 func (h *search) checkPlans(t *testing.T) {
 	t.Helper()
 	plans := h.plans(t)
+	h.workers.draws = func(c check) (uint64, bool) {
+		plan := plans.Example(int(c.Seed))
+		return plan.Seed, isSeedPlan(plan)
+	}
 	h.check(t, func(t *rapid.T) {
 		t.Helper()
+		seed := seedOf(t)
+		h.workers.check = check{seed, seed - h.workers.check.Seed}
 		h.tryDrawn(t, plans.Draw(t, "plan"))
 	})
 }
@@ -147,7 +153,7 @@ func (h *search) drawPlans(t *testing.T, property func(*rapid.T)) {
 	passed := t.Run("plans", func(t *testing.T) { // apart, for rapid ends the test that it fails
 		t.Helper()
 		h.t = t
-		b := &batches{T: t, search: h, seed: rapidFlag[uint64]("seed")}
+		b := &batches{T: t, search: h}
 		var passes uint64
 		limited := func(rt *rapid.T) {
 			rt.Helper()

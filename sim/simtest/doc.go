@@ -43,6 +43,10 @@
 // so it must build its world from scratch. State shared between worlds is not reset, and is a data
 // race with Config.Parallel. The first seeds run twice to detect such state (Config.Repeat).
 //
+// A test that takes several seconds starts a copy of its binary for each core, which repeats TestMain and the test's
+// set-up, and then runs seeds. The results are those of one process. A test that may read what its callback has recorded
+// gets no such workers; see docs/reference/runs.md#all-cores.
+//
 // # A failure
 //
 // The test stops at the first failing seed, and saves its plan, with every fault listed, as
@@ -78,6 +82,7 @@
 //	SIM_KEEP_GOING=1 go on after a failure, as with Config.KeepGoing; 0 turns that off
 //	SIM_NO_FAULTS=1  run seed 1 without faults
 //	SIM_KNOWN=0      ignore the file of known causes
+//	SIM_WORKERS=0    run all seeds in the test's own process
 //	SIM_HANG=5m      let one step take at least this long before it counts as a hang
 //	SIM_SKIP_NATIVE=1    skip tests of native programs if this machine refuses ptrace
 //	SIM_CHECKPOINTS=off  do not cache booted guests; a size such as 8GiB limits that cache

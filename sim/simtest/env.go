@@ -8,6 +8,7 @@ import (
 
 	"distsim/internal/guests/bootcache"
 	"distsim/internal/hunt"
+	"distsim/internal/hunt/remote"
 )
 
 // order is what one Run is to try: the environment, over what Config says.
@@ -60,6 +61,9 @@ func fromEnvironment(getenv func(string) string, seeds int) (order, error) {
 		return o, err
 	}
 	if o.known, err = parseSwitch("SIM_KNOWN", getenv); err != nil {
+		return o, err
+	}
+	if _, err = parseSwitch(remote.WorkersVariable, getenv); err != nil {
 		return o, err
 	}
 	noFaults, err := parseSwitch("SIM_NO_FAULTS", getenv)

@@ -43,7 +43,8 @@ func Fuzz(f *testing.F, cfg Config, build func(w *sim.World)) {
 		say(f, "simtest: "+f.Name()+": with -fuzz, the fuzzer chooses the runs, stops at a failure and obeys -fuzztime; the SIM_ variables for that are ignored\n")
 	}
 	plain := newSearch(f, cfg, build)
-	plain.cfg = h.cfg // with its measurements
+	plain.cfg = h.cfg   // with its measurements
+	plain.workers = nil // a copy of the process would not come to its subtest
 	if !o.isNumbered() && !o.isTimed() {
 		plain.order.to = min(o.to, fuzzSeeds)
 	}

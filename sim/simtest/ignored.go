@@ -12,7 +12,6 @@ import (
 	"distsim/internal/advice"
 	"distsim/internal/doubt"
 	"distsim/internal/hunt"
-	"distsim/internal/run"
 	"distsim/sim"
 )
 
@@ -72,11 +71,11 @@ type settingsSeen struct {
 	params hunt.ParamSet
 }
 
-func (s *settingsSeen) enter(r *run.Result) {
+func (s *settingsSeen) enter(params []faults.Param) {
 	if s.params == nil {
 		s.params = hunt.ParamSet{}
 	}
-	for _, p := range r.Plan.Params {
+	for _, p := range params {
 		if p.Name != inputParam && p.Name != actionsParam && p.Name != drawsParam { // those differ in each run
 			s.params[p] = true
 		}

@@ -1,8 +1,10 @@
 package simtest
 
 import (
+	"cmp"
 	"flag"
 	"fmt"
+	"iter"
 	"log"
 	"math/bits"
 	"reflect"
@@ -148,6 +150,25 @@ func reseed(t *rapid.T, seed uint64) {
 			*field = word
 		}
 	}
+}
+
+// seedOf is the seed of a check that has drawn nothing yet. It undoes the rounds of reseed.
+func seedOf(t *rapid.T) uint64 {
+	var words [4]uint64
+	for i := range words {
+		if field := privateField[uint64](t, randomField+"."+"abcd"[i:i+1]); field != nil {
+			words[i] = *field
+		}
+	}
+	a, b, c, d := words[0], words[1], words[2], words[3]
+	for range 20 {
+		e := d - a
+		d = c - e
+		c = b - bits.RotateLeft64(d, 37)
+		b = a ^ bits.RotateLeft64(c, 13)
+		a = e + bits.RotateLeft64(b, 7)
+	}
+	return b
 }
 
 // rapidFlag is the value of one of rapid's flags.
@@ -339,6 +360,53 @@ func topLevel(t testing.TB) testing.TB {
 		t = (*testing.T)(parent.UnsafePointer())
 	}
 	return t
+}
+
+// hasLogged reports whether a test that prints nothing at once has a message.
+func hasLogged(t testing.TB) bool {
+	output := privateField[[]byte](t, "output")
+	return output == nil || len(*output) > 0
+}
+
+// ancestry yields the paths to the private fields of a test and of its parents, and whether each is a subtest.
+func ancestry(t testing.TB) iter.Seq2[string, bool] {
+	return func(yield func(string, bool) bool) {
+		for path := ""; ; path += "parent." {
+			level := privateField[int](t, path+"level")
+			if level == nil || *level < 1 || !yield(path, *level > 1) {
+				return
+			}
+		}
+	}
+}
+
+// creatorsOf returns the stacks of the calls of t.Run that have led to a subtest. One is nil if package testing has changed.
+func creatorsOf(t testing.TB) (stacks [][]uintptr) {
+	for path, isSubtest := range ancestry(t) {
+		if isSubtest {
+			stacks = append(stacks, *cmp.Or(privateField[[]uintptr](t, path+"creator"), new([]uintptr)))
+		}
+	}
+	return stacks
+}
+
+// countCleanups counts what a test and its parents have passed to t.Cleanup, apart from the removal of t.TempDir.
+func countCleanups(t testing.TB) (n int, ok bool) {
+	for path := range ancestry(t) {
+		mu, list := privateField[sync.RWMutex](t, path+testLockField), privateField[[]func()](t, path+"cleanups")
+		dirMu, dir := privateField[sync.Mutex](t, path+"tempDirMu"), privateField[string](t, path+"tempDir")
+		if mu == nil || list == nil || dirMu == nil || dir == nil {
+			return 0, false
+		}
+		dirMu.Lock()
+		mu.RLock()
+		if n, ok = n+len(*list), true; *dir != "" {
+			n--
+		}
+		mu.RUnlock()
+		dirMu.Unlock()
+	}
+	return n, ok
 }
 
 // subtestsOf lists the names for which a test or one of its subtests has called t.Run, whether or not go test has selected them.

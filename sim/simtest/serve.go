@@ -3,6 +3,7 @@ package simtest
 import (
 	"fmt"
 	"runtime"
+	"sync"
 	"testing"
 
 	"distsim/checker"
@@ -12,27 +13,43 @@ import (
 	"distsim/internal/shrink/reduce"
 )
 
-// served answers simctl, if that has started this test binary, and reports whether it has:
+// served answers simctl or another process of the test, if that has started this binary, and reports whether it has:
 // then no test runs by itself.
 func (r *runner) served(t testing.TB) bool {
 	t.Helper()
 	this, asked := remote.Serves(t.Name())
-	if !this {
+	if call := r.callOf(t); !this || call != remote.AskedCall() {
 		return asked
 	}
+	s := &remote.Server{Connections: 1, Experiment: r.experiment}
 	if remote.ServesPage() {
 		r.cfg.patience = &patience{}
+	} else {
+		s.Copy = remote.Self(t.Name(), r.callOf(t))
 	}
-	connections := 1
-	if r.cfg.Parallel {
-		connections = runtime.GOMAXPROCS(0)
+	if r.cfg.Parallel && !remote.IsCopy() {
+		s.Connections = runtime.GOMAXPROCS(0)
 	}
-	decode := func(data []byte) (faults.Plan, error) { return r.decode(t, "plan", data) }
-	subject := reduce.Subject{Sizes: r.cfg.sizes(), Run: func(plan faults.Plan, opt run.Options) (*run.Result, error) { return r.answer(t, plan, opt) }}
-	if err := remote.ServeExperiment(connections, decode, subject, r.experiment); err != nil {
+	s.Task = func(task any) any { return r.runSeeds(t.(*testing.T), task.(seedsTask)) }
+	s.Decode = func(data []byte) (faults.Plan, error) { return r.decode(t, "plan", data) }
+	s.Subject = reduce.Subject{Sizes: r.cfg.sizes(), Run: func(plan faults.Plan, opt run.Options) (*run.Result, error) { return r.answer(t, plan, opt) }}
+	if err := s.Serve(); err != nil {
 		errorf(t, "simtest: %v", err)
 	}
 	return true
+}
+
+// callsOfTests counts, in an int, how often each testing.TB has been passed to simtest.
+var callsOfTests sync.Map
+
+// callOf is how many calls of simtest the test had made when this runner first asked.
+func (r *runner) callOf(t testing.TB) int {
+	if r.call == nil {
+		earlier, _ := callsOfTests.LoadOrStore(t, 0)
+		r.call = new(earlier.(int))
+		callsOfTests.Store(t, *r.call+1)
+	}
+	return *r.call
 }
 
 // answer runs a plan for simctl. If the test fails meanwhile, that may be due to another run, so the plan runs again alone.

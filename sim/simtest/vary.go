@@ -17,7 +17,6 @@ import (
 	"distsim/internal/hunt/experiment"
 	"distsim/internal/hunt/remote"
 	"distsim/internal/run"
-	"distsim/internal/shrink/reduce"
 )
 
 // Vary is an experiment. It calls test in a subtest for each value of a setting, such as "ticks=5", and then prints a
@@ -92,7 +91,7 @@ func serveExperiment(t *testing.T, name, first string, measure func() []*row) {
 		}
 		return tableOfRows(name, rows), nil
 	}}
-	must(t, remote.ServeExperiment(1, decode, reduce.Subject{}, all))
+	must(t, (&remote.Server{Connections: 1, Decode: decode, Experiment: all}).Serve())
 }
 
 // rowsOfTests has the *row of each subtest of Vary that is under way.
@@ -116,7 +115,7 @@ func rowOf(t testing.TB) *row {
 
 // enter adds a run, unless the row is nil.
 func (x *row) enter(c *run.Coverage) {
-	if x != nil && c != nil && c.Service != nil {
+	if x != nil && c.Service != nil {
 		x.outages, x.service = append(x.outages, c.Service.Longest), x.service.Add(c.Service)
 	}
 }

@@ -179,6 +179,7 @@ func (h *hunter) test(ctx context.Context, j job, test, logName string, limit ti
 	inherited := slices.DeleteFunc(cmd.Environ(), func(v string) bool { return strings.HasPrefix(v, "SIM_") })
 	cmd.Env = slices.Concat(inherited, env, []string{
 		"SIM_SHRINK=0",
+		"SIM_WORKERS=0", // the table runs several hunts at once
 		published.LibraryVariable + "=" + j.library,
 		published.VersionVariable + "=" + j.version,
 		published.OutVariable + "=" + j.folder,

@@ -36,7 +36,7 @@ var allSettings = []setting{
 	row("some seeds", "~SIM_SEEDS=8,9,19-20~", inSimctl("~--seeds 8,9,19-20~")),
 	row("a limit in real time", "~SIM_TIME=10m~", inSimctl("~--for 10m~")),
 	row("a limit in CPU time", "~SIM_CPU_TIME=10m~", inSimctl("~--cpu-time 10m~")),
-	row("seeds in parallel", "~Config.Parallel~", inSimctl("~--jobs 4~")),
+	row("seeds in parallel", "[on all cores](#all-cores), or ~GOMAXPROCS=4~", inSimctl("~--jobs 4~")),
 	row("after a failure", "stops, unless ~SIM_KEEP_GOING=1~",
 		[4]string{"stops, unless ~--keep-going~", "stops, unless ~--keep-going~", "goes on, unless ~--failfast~", "stops, unless ~--keep-going~"}),
 	row("shrinks", "unless ~SIM_SHRINK=0~", [4]string{"with ~--shrink~", "the first failure, unless ~--no-explain~; each cause with ~--shrink~", "always", "unless ~--no-explain~"}),

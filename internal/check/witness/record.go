@@ -104,6 +104,14 @@ func (r *Record) Plus(other *Record) *Record {
 	return &sum
 }
 
+// Learns reports whether another record shows more than this one, apart from its counts.
+func (r *Record) Learns(other *Record) bool {
+	was := New().Plus(r)
+	sum := was.Plus(other)
+	statuses := func(x *Record) [4]Status { return [4]Status{x.Checker, x.Order, x.Races, x.Restart} }
+	return statuses(sum) != statuses(was) || !maps.Equal(sum.Properties, was.Properties) || sum.Dependent != was.Dependent || sum.Unasked != was.Unasked
+}
+
 // Raise sets the status of a property, unless it has a higher one.
 func (r *Record) Raise(property string, status Status) {
 	if r.Properties == nil {

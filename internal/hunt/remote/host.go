@@ -30,6 +30,8 @@ type Host struct {
 	ended  chan struct{} // the command is over
 	output bytes.Buffer  // of go test; to be read when it has ended
 	cpu    atomic.Int64  // see CPUTime
+
+	scratch []*os.File
 }
 
 // conn takes one request at a time.
@@ -62,15 +64,17 @@ func StartBinary(ctx context.Context, binary, dir, pkg, test string) (*Host, err
 	return launch(ctx, cmd, pkg, test)
 }
 
-func launch(ctx context.Context, cmd *child.Cmd, pkg, test string) (*Host, error) {
+// launch starts a test. The host owns the scratch files.
+func launch(ctx context.Context, cmd *child.Cmd, pkg, test string, scratch ...*os.File) (*Host, error) {
+	h := &Host{ended: make(chan struct{}), scratch: scratch}
 	listener, err := listen()
 	if err != nil {
+		h.Close()
 		return nil, err
 	}
 	address := listener.Addr().String()
 	defer child.Remove(filepath.Dir(address))
 	defer listener.Close()
-	h := &Host{ended: make(chan struct{})}
 	if err = h.start(cmd, test, address); err == nil {
 		err = h.meet(ctx, listener, pkg, test)
 	}
@@ -101,7 +105,9 @@ func listen() (l net.Listener, err error) {
 func (h *Host) start(cmd *child.Cmd, test, address string) error {
 	h.cmd = cmd
 	h.cmd.Env = append(cmd.Environ(), AddressVariable+"="+address, TestVariable+"="+test)
-	h.cmd.Stdout, h.cmd.Stderr = &h.output, &h.output
+	if cmd.Stdout == nil {
+		h.cmd.Stdout, h.cmd.Stderr = &h.output, &h.output
+	}
 	if err := h.cmd.Start(); err != nil {
 		h.cmd = nil
 		return err
@@ -220,6 +226,15 @@ func (h *Host) Run(plan faults.Plan, opt run.Options) (*run.Result, error) {
 	return result, err
 }
 
+// Do has the test carry out a task of its own; see [Server.Task].
+func (h *Host) Do(task any) (answer any, err error) {
+	r, err := h.ask(&request{Version: version, Task: task})
+	if err != nil {
+		return nil, err
+	}
+	return r.Answer, nil
+}
+
 // ask sends a request on a free connection and waits for the reply.
 func (h *Host) ask(q *request) (*reply, error) {
 	c := <-h.conns
@@ -257,11 +272,16 @@ func indented(s string) string { return "  " + strings.ReplaceAll(strings.TrimSp
 // grace is how long a test may take to end when nobody asks any more.
 const grace = 5 * time.Second
 
-// Close hangs up, upon which the test ends.
-func (h *Host) Close() {
+// HangUp ends all requests. It may be called at any time.
+func (h *Host) HangUp() {
 	for _, c := range h.all {
 		c.Close()
 	}
+}
+
+// Close hangs up, and waits for the test to end.
+func (h *Host) Close() {
+	h.HangUp()
 	if h.cmd != nil {
 		select {
 		case <-h.ended:
@@ -269,5 +289,8 @@ func (h *Host) Close() {
 			_ = h.cmd.Kill()
 			<-h.ended
 		}
+	}
+	for _, f := range h.scratch {
+		release(f)
 	}
 }

@@ -7,9 +7,6 @@ import (
 	"os"
 	"strings"
 	"testing"
-
-	"distsim/internal/hunt/experiment"
-	"distsim/internal/shrink/reduce"
 )
 
 func TestWhyATestDidNotAnswer(t *testing.T) {
@@ -54,7 +51,7 @@ func TestAnotherVersionIsRefused(t *testing.T) {
 func TestARequestWithoutAVersionIsRefused(t *testing.T) {
 	simctl, test := net.Pipe()
 	defer simctl.Close()
-	go serve(test, 1, nil, reduce.Subject{}, experiment.Runner{})
+	go (&Server{Connections: 1}).serve(test)
 	var r reply
 	in := gob.NewDecoder(simctl)
 	if err := errors.Join(in.Decode(new(hello)), gob.NewEncoder(simctl).Encode(request{Records: true}), in.Decode(&r)); err != nil {

@@ -6,9 +6,11 @@ import (
 	"net"
 	"os"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/child"
 	"distsim/internal/hunt"
 	"distsim/internal/hunt/experiment"
 	"distsim/internal/run"
@@ -31,14 +33,23 @@ type (
 	Run    func(plan faults.Plan, opt run.Options) (*run.Result, error)
 )
 
-// ServeSubject answers requests on so many connections at once, until the other side hangs up.
-func ServeSubject(connections int, decode Decode, s reduce.Subject) error {
-	return ServeExperiment(connections, decode, s, experiment.Runner{})
+// A Server is a test that answers another process.
+type Server struct {
+	Connections int // on so many at once
+	Decode      Decode
+	Subject     reduce.Subject
+	Experiment  experiment.Runner // zero unless the test is one
+	Copy        *Command          // see hello
+
+	// Task answers [Host.Do] of another process of the same binary. Both its types must be registered with package gob.
+	Task func(task any) (answer any)
+
+	hasWorked atomic.Bool // it has got a task
 }
 
-// ServeExperiment is ServeSubject for a test that may be an experiment.
-func ServeExperiment(connections int, decode Decode, s reduce.Subject, x experiment.Runner) error {
-	conns := make([]net.Conn, connections)
+// Serve answers requests until the other side hangs up.
+func (s *Server) Serve() error {
+	conns := make([]net.Conn, s.Connections)
 	for i := range conns {
 		c, err := net.Dial("unix", os.Getenv(AddressVariable))
 		if err != nil {
@@ -47,20 +58,20 @@ func ServeExperiment(connections int, decode Decode, s reduce.Subject, x experim
 		defer c.Close()
 		conns[i] = c
 	}
-	errs := make([]error, connections)
+	errs := make([]error, len(conns))
 	var wg sync.WaitGroup
 	for i, c := range conns {
-		wg.Go(func() { errs[i] = serve(c, connections, decode, s, x) })
+		wg.Go(func() { errs[i] = s.serve(c) })
 	}
 	wg.Wait()
 	return errors.Join(errs...)
 }
 
 // serve answers one connection.
-func serve(c net.Conn, connections int, decode Decode, s reduce.Subject, x experiment.Runner) error {
+func (s *Server) serve(c net.Conn) error {
 	gob.Register(value{})
 	in, out := gob.NewDecoder(c), gob.NewEncoder(c)
-	if err := out.Encode(hello{version, connections, s.Sizes != nil, x.Param}); err != nil {
+	if err := out.Encode(hello{version, s.Connections, s.Subject.Sizes != nil, s.Experiment.Param, s.Copy}); err != nil {
 		return err
 	}
 	requests, over := make(chan request), make(chan struct{})
@@ -70,7 +81,7 @@ func serve(c net.Conn, connections int, decode Decode, s reduce.Subject, x exper
 		for {
 			var q request
 			if in.Decode(&q) != nil { // the other side has hung up
-				go exitUnless(over)
+				go s.exitUnless(over)
 				return
 			}
 			requests <- q
@@ -84,10 +95,14 @@ func serve(c net.Conn, connections int, decode Decode, s reduce.Subject, x exper
 			continue
 		}
 		var r *reply
-		if q.Experiment != nil {
-			r = q.Experiment.answer(x)
-		} else {
-			r = q.answer(decode, s)
+		switch {
+		case q.Task != nil:
+			s.hasWorked.Store(true)
+			r = &reply{Answer: s.Task(q.Task)}
+		case q.Experiment != nil:
+			r = q.Experiment.answer(s.Experiment)
+		default:
+			r = q.answer(s.Decode, s.Subject)
 		}
 		r.CPU = hunt.CPUTime()
 		if err := out.Encode(r); err != nil {
@@ -124,11 +139,16 @@ func (r *request) answer(decode Decode, s reduce.Subject) *reply {
 }
 
 // exitUnless ends the process if the run under way does not end soon: nobody waits for it any
-// more, and one that hangs would go on for ever.
-func exitUnless(over <-chan struct{}) {
+// more, and one that hangs would go on for ever. A worker is usually in a run then, so it gets more time to reach
+// the end of TestMain.
+func (s *Server) exitUnless(over <-chan struct{}) {
+	limit := time.Second
+	if s.hasWorked.Load() {
+		limit = grace - time.Second
+	}
 	select {
 	case <-over:
-	case <-time.After(time.Second):
-		os.Exit(1)
+	case <-time.After(limit):
+		child.Exit(1)
 	}
 }

@@ -42,7 +42,8 @@ func TestHangs(t *testing.T) {
 		t.Skip("run by another test")
 	}
 	decode := func([]byte) (faults.Plan, error) { return faults.Plan{}, nil }
-	_ = ServeSubject(1, decode, reduce.Subject{Run: func(faults.Plan, run.Options) (*run.Result, error) { select {} }})
+	hangs := reduce.Subject{Run: func(faults.Plan, run.Options) (*run.Result, error) { select {} }}
+	_ = (&Server{Connections: 1, Decode: decode, Subject: hangs}).Serve()
 }
 
 // A test does not outlive simctl, even if its run does not end.

@@ -42,6 +42,8 @@ type hello struct {
 	Connections int    // how many there will be in all
 	Sized       bool   // the system has sizes
 	Varies      string // the parameter of its experiment, if it is one
+
+	Copy *Command // starts a further process of the test; nil: the user allows none
 }
 
 // request is a plan to run, and the options that make sense between processes.
@@ -75,6 +77,8 @@ type request struct {
 	Witnesses *witness.Record
 	Names     []string
 	Accept    doubt.Accepted
+
+	Task any // in place of all the above; see Server.Task
 }
 
 // reply is a finished run, or why there is none.
@@ -94,6 +98,7 @@ type reply struct {
 	Unusual *counterfactual.Unusual // likewise, for a rankRequest
 	Table   *experiment.Table       // likewise, for an experimentRequest
 	Drawing []byte                  // likewise, for Draw
+	Answer  any                     // likewise, for a Task
 }
 
 // write is the hash of the bytes that a record wrote.
@@ -116,7 +121,7 @@ func requestOf(plan faults.Plan, opt run.Options) (*request, error) {
 		return nil, errors.New("a run in another process cannot be observed")
 	}
 	data, err := planfile.Encode(plan)
-	return &request{version, data, opt.Records, opt.Fingerprint, opt.FreezeCheck, opt.ListOperations, opt.Brief, opt.Property, opt.MaxRecords, opt.MinChaos, opt.Bound, opt.Budget, opt.Thorough, opt.Excerpt, nil, nil, nil, opt.Shortcuts, opt.Fields, opt.Display, false, nil, read, opt.Witnesses, opt.Names, opt.Accept}, err
+	return &request{version, data, opt.Records, opt.Fingerprint, opt.FreezeCheck, opt.ListOperations, opt.Brief, opt.Property, opt.MaxRecords, opt.MinChaos, opt.Bound, opt.Budget, opt.Thorough, opt.Excerpt, nil, nil, nil, opt.Shortcuts, opt.Fields, opt.Display, false, nil, read, opt.Witnesses, opt.Names, opt.Accept, nil}, err
 }
 
 func (r *request) options() run.Options {

@@ -195,7 +195,7 @@ func (g *Grader) run(ctx context.Context, binary, dir string) Result {
 // environment replaces all settings of the simulator, so that neither the caller's shell nor a file of known failures changes a verdict.
 func (g *Grader) environment(inherited []string) []string {
 	env := slices.DeleteFunc(inherited, func(setting string) bool { return strings.HasPrefix(setting, "SIM_") })
-	env = append(env, fmt.Sprintf("SIM_SEEDS=%d", g.Seeds), "SIM_KNOWN=0", watch.Env+"="+g.Timeout.String(), "GOGC=400", "GOTRACEBACK=single")
+	env = append(env, fmt.Sprintf("SIM_SEEDS=%d", g.Seeds), "SIM_KNOWN=0", "SIM_WORKERS=0", watch.Env+"="+g.Timeout.String(), "GOGC=400", "GOTRACEBACK=single")
 	if !g.Shrink {
 		env = append(env, "SIM_SHRINK=0")
 	}

@@ -9,6 +9,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strings"
 
@@ -39,7 +40,8 @@ type goTest struct {
 	from, pkg string // the folder in which go runs, and the package as it is named there
 
 	host    *remote.Host
-	sources string // their digest before the build; only for a fleet
+	pool    *remote.Pool // has the host, and its copies
+	sources string       // their digest before the build; only for a fleet
 }
 
 var goTestLacks = map[Feature]string{
@@ -95,9 +97,8 @@ func (k *goTest) setNames() {
 // attach lets a process run the test's plans.
 func (k *goTest) attach(host *remote.Host) {
 	e, sc := k.s.Env, k.s.Scenario
-	e.hosts = append(e.hosts, host)
-	k.host, k.s.Experiment = host, host.Experiment()
-	sc.Elsewhere, sc.SizesElsewhere, sc.RankElsewhere = host.Run, host.Sizes(), host.Rank
+	k.host, k.pool, k.s.Experiment = host, e.pooled(host), host.Experiment()
+	sc.Elsewhere, sc.SizesElsewhere, sc.RankElsewhere = k.pool.Run, host.Sizes(), host.Rank
 }
 
 func (k *goTest) Debug(file string, record uint64) string {
@@ -157,8 +158,14 @@ func (e *Env) startOther(ctx context.Context, dir string, env []string, test str
 	if err != nil {
 		return nil, fmt.Errorf("in that version, %w%s", err, repairIt)
 	}
-	e.hosts = append(e.hosts, host)
-	return &scenarios.Scenario{Name: TestPrefix + pkg.ImportPath + "." + test, Budget: e.Budget, Elsewhere: host.Run}, nil
+	return &scenarios.Scenario{Name: TestPrefix + pkg.ImportPath + "." + test, Budget: e.Budget, Elsewhere: e.pooled(host).Run}, nil
+}
+
+// pooled lets a test have a process for each processor, if that many runs wait for it.
+func (e *Env) pooled(host *remote.Host) *remote.Pool {
+	pool := host.Pool(runtime.GOMAXPROCS(0))
+	e.pools = append(e.pools, pool)
+	return pool
 }
 
 func onlyTests(names []string) string {

@@ -9,13 +9,9 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"sync"
 
-	"distsim/faults"
 	"distsim/internal/child"
 	"distsim/internal/golist"
-	"distsim/internal/hunt/remote"
-	"distsim/internal/run"
 	"distsim/scenarios"
 )
 
@@ -27,45 +23,11 @@ func (e *Env) FleetTest(ctx context.Context, name string, parallel int) (_ *scen
 		}
 	}
 	k := e.fleetTest
-	idle, err := k.processes(ctx, max(1, parallel))
-	if err != nil {
-		return nil, "", err
-	}
+	k.pool.SetLimit(parallel)
 	if digest, err = k.digest(ctx); err != nil || digest != k.sources {
 		return nil, "", cmp.Or(err, errors.New("the sources of the test changed while it was built; run the command again"))
 	}
-	k.s.Scenario.Elsewhere = func(plan faults.Plan, o run.Options) (*run.Result, error) {
-		host := <-idle
-		defer func() { idle <- host }()
-		return host.Run(plan, o)
-	}
 	return k.s.Scenario, digest, nil
-}
-
-// processes starts the test until it has n of them, since it may not allow parallel runs within one.
-func (k *goTest) processes(ctx context.Context, n int) (chan *remote.Host, error) {
-	const atOnce = 4 // each links the test, which takes much memory
-	all := make(chan *remote.Host, n)
-	all <- k.host
-	for len(all) < n {
-		var hosts [atOnce]*remote.Host
-		var errs [atOnce]error
-		var starts sync.WaitGroup
-		for i := range min(atOnce, n-len(all)) {
-			starts.Go(func() { hosts[i], errs[i] = remote.Start(ctx, k.from, k.pkg, k.test) })
-		}
-		starts.Wait()
-		for _, host := range hosts {
-			if host != nil {
-				k.s.Env.hosts = append(k.s.Env.hosts, host)
-				all <- host
-			}
-		}
-		if err := cmp.Or(errs[:]...); err != nil {
-			return nil, err
-		}
-	}
-	return all, nil
 }
 
 // digest identifies the test, the toolchain and all files that are compiled into it. The hash of its executable

@@ -42,7 +42,8 @@ func TestHistoriesOfAnotherProcessAreExportedAlike(t *testing.T) {
 		}
 	}
 	if this, _ := remote.Serves(t.Name()); this {
-		must(remote.ServeSubject(1, func(data []byte) (faults.Plan, error) { return planfile.Decode("plan", data) }, reduce.Subject{Run: here}))
+		decode := func(data []byte) (faults.Plan, error) { return planfile.Decode("plan", data) }
+		must((&remote.Server{Connections: 1, Decode: decode, Subject: reduce.Subject{Run: here}}).Serve())
 		return
 	}
 	host, err := remote.Start(t.Context(), "", ".", t.Name())

@@ -110,15 +110,18 @@ type decl struct {
 
 // load parses a package once. One without sources is empty.
 func (m *module) load(importPath string) *pkg {
-	if p := m.packages[importPath]; p != nil {
-		return p
+	if m.packages[importPath] == nil {
+		dir := m.dirOf(importPath)
+		m.packages[importPath] = m.parse(importPath, dir, dir == startDir)
 	}
+	return m.packages[importPath]
+}
+
+func (m *module) parse(importPath, dir string, withTests bool) *pkg {
 	p := &pkg{path: importPath, names: map[string]decl{}, methods: map[string]map[string]decl{}}
-	m.packages[importPath] = p
-	dir := m.dirOf(importPath)
 	entries, _ := os.ReadDir(dir)
 	for _, e := range entries {
-		if !strings.HasSuffix(e.Name(), ".go") || dir != startDir && strings.HasSuffix(e.Name(), "_test.go") {
+		if !strings.HasSuffix(e.Name(), ".go") || !withTests && strings.HasSuffix(e.Name(), "_test.go") {
 			continue
 		}
 		syntax, err := parser.ParseFile(m.fset, filepath.Join(dir, e.Name()), nil, parser.ParseComments)

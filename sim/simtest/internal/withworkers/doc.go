@@ -1,0 +1,2 @@
+// Package withworkers tests the worker processes of go test, on the tests in its testdata.
+package withworkers

@@ -1,0 +1,57 @@
+// Package programs has a test of guests that starts its workers at once.
+package programs
+
+import (
+	"fmt"
+	"net"
+	"testing"
+	"time"
+
+	"distsim/internal/hunt/remote"
+	"distsim/sim"
+	"distsim/sim/guest"
+	"distsim/sim/simtest"
+	"distsim/sim/simtest/internal/withworkers/testdata/notes"
+)
+
+var greeter = guest.Func(func() {
+	l, _ := net.Listen("tcp", ":80")
+	for {
+		if c, err := l.Accept(); err == nil {
+			fmt.Fprintln(c, "hello")
+			c.Close()
+		}
+	}
+})
+
+var client = guest.Func(func() {
+	for range 10 {
+		time.Sleep(100 * time.Millisecond)
+		guest.Do("greet", func() (greeting string, err error) {
+			c, err := net.DialTimeout("tcp", "n1:80", time.Second)
+			if err != nil {
+				return "", err
+			}
+			defer c.Close()
+			c.SetDeadline(time.Now().Add(time.Second))
+			_, err = fmt.Fscanln(c, &greeting)
+			return greeting, err
+		})
+	}
+})
+
+func TestMain(m *testing.M) {
+	remote.Patience = 0
+	m.Run()
+}
+
+func TestGuests(t *testing.T) {
+	cfg := simtest.Standard()
+	cfg.Seeds, cfg.Check = 30, func(*sim.World) error { return nil }
+	build := notes.Seeds(3)
+	simtest.Run(t, cfg, func(_ *testing.T, w *sim.World) {
+		build(w)
+		w.AddServer(greeter.Node())
+		w.AddClient(client.Node())
+	})
+}

@@ -1,0 +1,248 @@
+//go:build linux && (amd64 || arm64)
+
+package withworkers
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"maps"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"syscall"
+	"testing"
+
+	"golang.org/x/sys/unix"
+
+	"distsim/internal/dev/testlevel"
+	"distsim/internal/self"
+)
+
+// A fixture is the compiled tests of a folder in testdata.
+type fixture struct{ dir, binary string }
+
+func compile(t *testing.T, name string) fixture {
+	t.Helper()
+	testlevel.Costly(t)
+	f := fixture{filepath.Join("testdata", name), filepath.Join(t.TempDir(), "test")}
+	if out, err := exec.Command("go", "test", "-c", "-vet=off", "-o", f.binary, "./"+f.dir).CombinedOutput(); err != nil {
+		t.Fatalf("%v\n%s", err, out)
+	}
+	return f
+}
+
+// elsewhere lets the tests run in a copy of their sources, so that their plans are not written into the repository.
+func (f fixture) elsewhere(t *testing.T) fixture {
+	t.Helper()
+	root := t.TempDir()
+	dir := filepath.Join(root, "sim/simtest/internal/withworkers", f.dir)
+	err := errors.Join(os.WriteFile(filepath.Join(root, "go.mod"), []byte("module "+self.Module+"\n"), 0o600), os.CopyFS(dir, os.DirFS(f.dir)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return fixture{dir, f.binary}
+}
+
+// A call is a test with its flags and variables.
+type call struct {
+	test      string
+	args, env []string
+}
+
+// A result is all that a user sees of a call, and what its processes have noted.
+type result struct {
+	output string
+	plans  map[string]string // by the name of the file
+	notes  map[string][]int  // the process of each
+}
+
+// command has a pipe at which the test waits for a worker, if meets is set. notes is read after it has ended.
+func (f fixture) command(t *testing.T, c call, cores int, meets bool) (_ *exec.Cmd, pipe *os.File, notes func() map[string][]int) {
+	t.Helper()
+	dir := t.TempDir()
+	cmd := exec.Command(f.binary, append([]string{"-test.run=^" + c.test + "$", "-test.timeout=5m"}, c.args...)...)
+	cmd.Dir = f.dir
+	cmd.Env = append(append(os.Environ(), "DISTSIM_UNTIMED=1", "RAPID_SEED=1", "NOTES="+dir+"/notes", fmt.Sprint("GOMAXPROCS=", cores)), c.env...)
+	if meets {
+		err := syscall.Mkfifo(dir+"/pipe", 0o600)
+		if err == nil {
+			pipe, err = os.OpenFile(dir+"/pipe", os.O_RDWR, 0) // it keeps what is written while no process has it open
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+		t.Cleanup(func() { pipe.Close() })
+		cmd.Env = append(cmd.Env, "MEET="+pipe.Name())
+	}
+	return cmd, pipe, func() map[string][]int {
+		all := map[string][]int{}
+		text, _ := os.ReadFile(dir + "/notes") // there may be none
+		for line := range strings.Lines(string(text)) {
+			words := strings.Fields(line)
+			pid, _ := strconv.Atoi(words[1])
+			all[words[0]] = append(all[words[0]], pid)
+		}
+		return all
+	}
+}
+
+// ofTheMachine matches what depends on its speed.
+var ofTheMachine = regexp.MustCompile(`\(\d+\.\d\ds\)|guest: still compiling .*\n`)
+
+func (f fixture) run(t *testing.T, c call, cores int, meets bool) result {
+	t.Helper()
+	written := filepath.Join(f.dir, "testdata")
+	defer os.RemoveAll(written)
+	cmd, _, notes := f.command(t, c, cores, meets)
+	out, err := cmd.CombinedOutput()
+	if err != nil && cmd.ProcessState.ExitCode() != 1 {
+		t.Fatalf("%v\n%s", err, out)
+	}
+	r := result{output: ofTheMachine.ReplaceAllString(string(out), ""), plans: map[string]string{}, notes: notes()}
+	plans, _ := fs.Glob(os.DirFS(written), "sim/*/*.yaml")
+	for _, name := range plans {
+		text, err := os.ReadFile(filepath.Join(written, name))
+		if err != nil {
+			t.Fatal(err)
+		}
+		r.plans[name] = string(text)
+	}
+	for _, pid := range r.notes["worker"] {
+		if syscall.Kill(pid, 0) == nil {
+			t.Fatalf("the worker %d has outlived its test", pid)
+		}
+	}
+	return r
+}
+
+func (r result) mustEqual(t *testing.T, alone result) {
+	t.Helper()
+	if r.output != alone.output {
+		t.Errorf("the output is\n%s\nbut in one process it is\n%s", r.output, alone.output)
+	}
+	if !maps.Equal(r.plans, alone.plans) {
+		t.Errorf("the plans are\n%v\nbut in one process they are\n%v", r.plans, alone.plans)
+	}
+}
+
+// mustAgree runs a call on one, two and five cores. With spares, workers must relieve the test of seeds that it does not run again.
+func (f fixture) mustAgree(t *testing.T, c call, want string, spares bool) {
+	t.Helper()
+	alone := f.run(t, c, 1, false)
+	if !strings.Contains(alone.output, want) || len(alone.notes["worker"]) > 0 {
+		t.Fatalf("want %q and no worker; got the notes %v and\n%s", want, alone.notes, alone.output)
+	}
+	for _, cores := range []int{2, 5} {
+		r := f.run(t, c, cores, true)
+		r.mustEqual(t, alone)
+		if own, all := len(r.notes["test"]), len(alone.notes["test"]); spares && own >= all {
+			t.Errorf("on %d cores the test has run %d of its %d seeds itself", cores, own, all)
+		}
+		if n := len(slices.Compact(slices.Sorted(slices.Values(r.notes["worker"])))); n > cores {
+			t.Errorf("there are %d workers on %d cores", n, cores)
+		}
+	}
+}
+
+// The tests of one fixture write to one folder, so they take turns.
+func TestWorkers(t *testing.T) {
+	f := compile(t, "hunts").elsewhere(t)
+	t.Run("change no result", f.changeNoResult)
+	t.Run("leave a recorder alone", f.leaveRecordersAlone)
+	t.Run("end with TestMain", f.endWithTestMain)
+	t.Run("die with the test", f.dieWithTheTest)
+}
+
+func (f fixture) changeNoResult(t *testing.T) {
+	unshrunk := []string{"SIM_SHRINK=0"}
+	for _, x := range []struct {
+		name   string
+		call   call
+		want   string
+		spares bool
+	}{
+		{"a pass", call{test: "TestPasses"}, "PASS, no violations in seeds 1-100", true},
+		{"a list of seeds", call{test: "TestPasses", env: []string{"SIM_SEEDS=5-30,70-90"}}, "seeds 5-30,70-90", true},
+		{"a shard", call{test: "TestPasses", env: []string{"SIM_SHARD=2/2"}}, "shard 2/2", true},
+		{"Standard", call{test: "TestStandard"}, "the server n2: in the first 50 runs, no message", true},
+		{"rapid", call{test: "TestDrawn"}, "in 200 plans", true},
+		{"a table", call{test: "TestInTable"}, "TestInTable/index: PASS", true},
+		{"a failure", call{test: "TestFails", env: []string{"SIM_SHRINK=500ms"}}, "seed-20-small.yaml", false},
+		{"causes", call{test: "TestFails", env: append(unshrunk, "SIM_KEEP_GOING=1", "SIM_SEEDS=80")}, "after seeds 1-80", true},
+		{"a second hunt", call{test: "TestSecondHunt", env: unshrunk}, "violated at 1.811s, seed 20", true},
+		{"printed lines", call{test: "TestPrints"}, "world of seed 59", true},
+		{"a log", call{test: "TestLogs", args: []string{"-test.v"}}, "world of seed 59", false},
+		{"a worker that dies", call{test: "TestWorkerDies"}, "PASS, no violations in seeds 1-60", false},
+		{"a set-up that fails", call{test: "TestSetUpFailsInWorker"}, "PASS, no violations in seeds 1-60", false},
+		{"a set-up that differs", call{test: "TestSetUpDiffersInWorker", env: unshrunk}, "violated at 1.811s, seed 20", false},
+	} {
+		t.Run(x.name, func(t *testing.T) { f.mustAgree(t, x.call, x.want, x.spares) })
+	}
+}
+
+func (f fixture) leaveRecordersAlone(t *testing.T) {
+	for test, why := range map[string]string{
+		"TestCountsLocally":     `code runs after the seeds \(hunts_test.go:\d+\)`,
+		"TestCountsForParent":   `code runs after the seeds \(hunts_test.go:\d+\)`,
+		"TestCountsForCleanup":  "the test has called t.Cleanup",
+		"TestCountsForTestMain": "the test changes the package variable total",
+	} {
+		r := f.run(t, call{test: test, env: []string{"DISTSIM_UNTIMED=", "SIM_SEEDS=10"}}, 2, false)
+		if !regexp.MustCompile("the seeds run on one core, since "+why).MatchString(r.output) || r.notes["teardown"] != nil {
+			t.Errorf("%s: want no worker, since %s; got the notes %v and\n%s", test, why, r.notes, r.output)
+		}
+	}
+	for _, c := range []call{{env: []string{"SIM_WORKERS=0"}}, {args: []string{"-test.memprofile=" + t.TempDir() + "/profile"}}} {
+		c.test = "TestPasses"
+		if r := f.run(t, c, 2, false); len(r.notes["test"]) != 100 || len(r.notes) > 1 {
+			t.Errorf("%v: want no worker; got the notes %v", c, r.notes)
+		}
+	}
+}
+
+func (f fixture) endWithTestMain(t *testing.T) {
+	r := f.run(t, call{test: "TestPasses"}, 2, true)
+	if len(r.notes["teardown"]) == 0 {
+		t.Errorf("no worker has come to the end of TestMain: %v", r.notes)
+	}
+}
+
+func (f fixture) dieWithTheTest(t *testing.T) {
+	for _, signal := range []os.Signal{syscall.SIGTERM, os.Kill} {
+		cmd, pipe, notes := f.command(t, call{test: "TestNeverEnds"}, 2, true)
+		if err := cmd.Start(); err != nil {
+			t.Fatal(err)
+		}
+		if _, err := pipe.Read(make([]byte, 1)); err != nil {
+			t.Fatal(err)
+		}
+		worker, err := unix.PidfdOpen(notes()["worker"][0], 0)
+		if err = errors.Join(err, cmd.Process.Signal(signal)); err != nil {
+			t.Fatal(err)
+		}
+		_ = cmd.Wait() // it reports the signal
+		if !awaitEnd(worker) {
+			t.Errorf("a worker has outlived a test that got %v", signal)
+		}
+	}
+}
+
+// awaitEnd reports whether the process of a descriptor ends within a minute.
+func awaitEnd(process int) bool {
+	defer unix.Close(process)
+	for {
+		n, err := unix.Poll([]unix.PollFd{{Fd: int32(process), Events: unix.POLLIN}}, 60_000)
+		if !errors.Is(err, unix.EINTR) {
+			return n == 1
+		}
+	}
+}
+
+func TestWorkersChangeNoResultOfGuests(t *testing.T) {
+	compile(t, "programs").mustAgree(t, call{test: "TestGuests"}, "seeds 1-30", true)
+}
