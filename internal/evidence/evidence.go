@@ -34,6 +34,8 @@ type Evidence struct {
 	OfAudit bool   // it is only about work that an audit has submitted
 	Stack   string // as it was reported, if the finding has that of its chain of waits instead
 
+	Misuse bool `json:"-"` // the invariant does not fit the nodes, so the run has an error and no verdict
+
 	// These are from a checker, whatever its verdict.
 	Work    int64        `json:"-"`          // the steps of all its searches, including those for the explanation
 	Doubt   *doubt.Doubt `json:"-"`          // a reason to distrust the verdict; nil: none

@@ -23,12 +23,23 @@ func (m Misuse) Error() string { return m.Err.Error() }
 // Unwrap is the error itself.
 func (m Misuse) Unwrap() error { return m.Err }
 
+// misusedInvariant returns the error of an invariant that cannot read the nodes, if there is one.
+func misusedInvariant(w *sim.World) error {
+	for _, v := range w.Violations() {
+		if v.Evidence.Misuse {
+			return Misuse{fmt.Errorf("the invariant %s %s", v.Property, v.Detail)}
+		}
+	}
+	return nil
+}
+
 // judge decides over the finished run. A panic on the way is the property panic, as in a
 // step.
 func (t *attempt) judge() (err error) {
 	panicked := violated(t.world, "panic")
 	endsEarly := t.how != nil && t.how.EndsEarly && t.opt.Property == ""
-	if t.setup.Check != nil && t.matters("check") && !endsEarly && !panicked && !t.overtime.takenBack {
+	err = misusedInvariant(t.world)
+	if err == nil && t.setup.Check != nil && t.matters("check") && !endsEarly && !panicked && !t.overtime.takenBack {
 		t.world.Guard(func() { err = t.askCheck() })
 	}
 	if err == nil {

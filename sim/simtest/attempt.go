@@ -69,6 +69,7 @@ func (r *runner) judge(t testing.TB, a attempt) (*Outcome, hunt.Standing, error)
 		return nil, hunt.IsPassed, nil
 	}
 	if err != nil {
+		r.erred.Store(true)
 		return nil, hunt.IsPassed, err
 	}
 	o := tr.outcome()

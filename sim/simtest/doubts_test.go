@@ -125,6 +125,10 @@ func init() {
 	unjudged := calm()
 	unjudged.Judge = nil
 	systems["unjudged when fuzzed"] = system{cfg: unjudged, build: serve(durable), fuzz: true}
+	systems["lacks a field"] = system{cfg: calm(), build: func(t *testing.T, w *sim.World) {
+		serve(durable)(t, w)
+		w.AddInvariant(sim.OneLeaderPerTerm("term"))
+	}}
 	systems["wrong only in the sample"] = system{cfg: calm(), build: func(t *testing.T, w *sim.World) {
 		serve(func() sim.Node { return &deaf{memory{value: 77 * byte(w.Seed()/30)}} })(t, w)
 	}}
@@ -201,6 +205,13 @@ func TestFixedSeedsDispelADoubtOfFewRuns(t *testing.T) {
 
 func TestAViolationInTheSampleIsReported(t *testing.T) {
 	newModule(t).fails(t, "wrong only in the sample", "SIM_SHRINK=0", "--- FAIL: TestInChild/sample/seed-30", "(linearizable)", "FAIL (see above)")
+}
+
+func TestAnInvariantThatCannotReadAViewIsAnError(t *testing.T) {
+	out := newModule(t).fails(t, "lacks a field", "", `the invariant one-leader-per-term cannot be checked: n1 shows no text field "role"`, "ERROR (see above)")
+	if strings.Contains(out, ".yaml") {
+		t.Errorf("it has saved a plan:\n%s", out)
+	}
 }
 
 func TestEachFuzzedInputReportsAnErrorOfTheSetUp(t *testing.T) {

@@ -86,10 +86,14 @@ func (r *runner) sum(t *testing.T) {
 	} else {
 		r.seen.fail(t, sweep, r.runs())
 	}
-	if x := r.seen.row; x != nil && sweep.Verdict().Exit() != 0 {
-		x.verdict = sweep.Verdict().Word()
+	why := sweep.Verdict()
+	if r.erred.Load() && t.Failed() {
+		why = min(why, hunt.WrongSetUp)
 	}
-	say(t, fmt.Sprintf("simtest: %s: %s\n%s", r.site.test, r.verdict(t.Failed(), sweep.Verdict(), offered), r.summary(t, sweep, offered)))
+	if x := r.seen.row; x != nil && why.Exit() != 0 {
+		x.verdict = why.Word()
+	}
+	say(t, fmt.Sprintf("simtest: %s: %s\n%s", r.site.test, r.verdict(t.Failed(), why, offered), r.summary(t, sweep, offered)))
 }
 
 // summary is the text below the verdict.

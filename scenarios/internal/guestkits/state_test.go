@@ -126,7 +126,7 @@ func TestInvariantsWaitForTheViewOfAGuest(t *testing.T) {
 		{leads, 1, "[] []"},
 		{leads, 2, "already led"},
 		{`elected (?P<role>\w+) (?P<term>\d+)`, 2, `[] [{invariants that read the field "role", since no guest has shown it`},
-		{`became (?P<title>\w+) at term (?P<term>\d+)`, 1, `shows no text field "role"`},
+		{`became (?P<title>\w+) at term (?P<term>\d+)`, 1, `error: the invariant one-leader-per-term cannot be checked: n1 shows no text field "role"`},
 	} {
 		p := pair(t, guest.State{})
 		p.Views = []guest.Pattern{{Match: regexp.MustCompile(c.pattern)}}
@@ -136,10 +136,11 @@ func TestInvariantsWaitForTheViewOfAGuest(t *testing.T) {
 			}
 			w.AddInvariant(sim.OneLeaderPerTerm("term"), sim.ReplicasConverge("term", 100*time.Millisecond), sim.ReplicasCatchUp("term", "term", time.Second))
 		})
-		if err != nil {
-			t.Fatal(err)
+		got := fmt.Sprint("error: ", err)
+		if err == nil {
+			got = fmt.Sprint(o.Findings, o.Result.Coverage.Unchecked)
 		}
-		if got := fmt.Sprint(o.Findings, o.Result.Coverage.Unchecked); !strings.Contains(got, c.want) {
+		if !strings.Contains(got, c.want) {
 			t.Errorf("%d servers with %s: got %s, want %q in it", c.servers, c.pattern, got, c.want)
 		}
 	}
