@@ -93,7 +93,9 @@ func (c *Cmd) wait() error {
 
 func (c *Cmd) release() {
 	owned.Lock()
-	delete(owned.running, c)
+	if delete(owned.running, c); len(owned.running) == 0 {
+		untie()
+	}
 	owned.Unlock()
 	c.lifeline.Close()
 	Remove(c.temp)

@@ -9,3 +9,5 @@ func (c *Cmd) Kill() error { return c.Process.Kill() }
 
 // Interrupt kills a started command: Windows cannot send it an interrupt.
 func (c *Cmd) Interrupt() error { return c.Kill() }
+
+func untie() {}

@@ -3,7 +3,6 @@ package child
 import (
 	"os"
 	"runtime"
-	"sync"
 	"syscall"
 )
 
@@ -31,15 +30,28 @@ func (c *Cmd) startTied(inherited *os.File) error {
 	return nil
 }
 
-// parent runs functions on a thread that lives as long as this process, since Linux sends Pdeathsig when the
-// starting thread ends.
-var parent = sync.OnceValue(func() chan<- func() {
-	work := make(chan func())
-	go func() {
-		runtime.LockOSThread()
-		for f := range work {
-			f()
-		}
-	}()
-	return work
-})
+// starts is read by the thread that starts children; nil while there are none. The lock of owned guards it.
+var starts chan func()
+
+// parent runs functions on a thread that outlives all children, since Linux sends Pdeathsig when the starting thread ends.
+func parent() chan<- func() {
+	if starts == nil {
+		starts = make(chan func())
+		go func(work <-chan func()) {
+			runtime.LockOSThread()
+			defer runtime.UnlockOSThread()
+			for f := range work {
+				f()
+			}
+		}(starts)
+	}
+	return starts
+}
+
+// untie follows the end of the last child, so that a finished test leaves no goroutine.
+func untie() {
+	if starts != nil {
+		close(starts)
+		starts = nil
+	}
+}

@@ -89,7 +89,7 @@ func (a *Ahead[J, R]) offer(job J) {
 		}
 	}
 	a.queue = append(a.queue, c)
-	if len(a.offered) == cap(a.offered) { // then the oldest has left the queue
+	if len(a.offered) == cap(a.offered) { // its oldest chunk is one that the hunt has run or forgotten
 		select {
 		case <-a.offered:
 		default:

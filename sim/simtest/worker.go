@@ -33,6 +33,8 @@ type passed struct {
 	Hash, Work uint64
 	Seen       sighting
 	Output     remote.Output
+
+	HasBaseline bool // the worker has learned one by now
 }
 
 func init() {
@@ -61,6 +63,10 @@ func (r *runner) runSeeds(t *testing.T, task seedsTask) seedsAnswer {
 	r.seen.Coverage.Witnesses, r.seen.workload.Runs = task.Known.Witnesses, task.Known.WorkloadRuns
 	answer := seedsAnswer{map[int]*passed{}}
 	for i, job := range task.Jobs {
+		// After a hang, each further seed may take as long. And a failure of the test itself is one of its set-up.
+		if r.erred.Load() || topLevel(t).Failed() {
+			break
+		}
 		if p := r.runSeed(t, job); p != nil {
 			answer.Passed[i] = p
 		}
@@ -98,9 +104,11 @@ func (r *runner) pass(t *testing.T, job seedJob) *passed {
 	a := attempt{job: hunt.Job{Kind: hunt.Seeds}, plan: seedPlan(job.Seed)}
 	tr, err := r.execute(t, a, run.Options{})
 	if err != nil {
+		r.erred.Store(err != errSkipped)
 		return nil
 	}
 	o := tr.outcome()
+	r.erred.Store(o != nil && o.hangsForGood())
 	if o == nil || o.Failed() || o.Result.Coverage == nil || o.Result.Coverage.Matrix != nil {
 		return nil
 	}
@@ -108,5 +116,5 @@ func (r *runner) pass(t *testing.T, job seedJob) *passed {
 	if slices.ContainsFunc(o.Result.Coverage.Damage, func(d run.Damage) bool { return d.Plan != nil }) { // the test saves that plan
 		return nil
 	}
-	return &passed{Hash: o.Result.Hash, Work: hunt.CountedWork(o.Result), Seen: sightingOf(o, &r.seen.workload)}
+	return &passed{Hash: o.Result.Hash, Work: hunt.CountedWork(o.Result), Seen: sightingOf(o, &r.seen.workload), HasBaseline: r.cfg.learned() != nil}
 }

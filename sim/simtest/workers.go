@@ -7,6 +7,7 @@ import (
 	"runtime"
 	"slices"
 	"sync/atomic"
+	"testing"
 	"time"
 
 	"distsim/faults"
@@ -34,6 +35,8 @@ type workers struct {
 	draws func(check) (seed uint64, ok bool)
 	check check
 
+	command  *remote.Command // nil until the test is known to allow workers
+	taken    int             // processors
 	sample   sample
 	pool     *remote.Pool // nil until they start
 	ahead    hunt.Ahead[seedJob, *passed]
@@ -51,7 +54,7 @@ type sample struct {
 	pass *passed // nil: there is none yet
 }
 
-// chunkTime is about how long a worker is busy with one request. Sending that takes a hundredth of it.
+// chunkTime is about how long a worker is busy with one request, so that the cost of sending it does not matter.
 const chunkTime = 25 * time.Millisecond
 
 // jobOf returns the job of an attempt that is a whole seed.
@@ -93,11 +96,13 @@ func (r *runner) adopt(a attempt) bool {
 		return false
 	}
 	watch := r.watchSeed(job.Seed)
+	if w.ahead.Chunk > 1 { // any seed of the chunk may be the slow one
+		watch.Stop()
+	}
 	p, begun := w.ahead.Take()
 	watch.Stop()
 	r.hunt.Limits.Before.CPU = w.pool.CPUTime()
-	// Which witnesses a run looks for depends on those of all earlier runs, and the worker has known only some of them.
-	if p == nil || r.seen.Coverage.Witnesses.Learns(p.Seen.Coverage.Witnesses) {
+	if p == nil || r.learnsFrom(p) {
 		if begun {
 			w.wasted++
 		}
@@ -109,6 +114,13 @@ func (r *runner) adopt(a attempt) bool {
 	r.seen.add(&p.Seen)
 	r.hunt.Enter(a.job, hunt.Result{Size: hunt.Size{Seed: job.Seed}, Plan: a.plan, Work: p.Work})
 	return true
+}
+
+// learnsFrom reports whether a seed may leave more in the test's process than its sums. The summary describes the baseline, which
+// the first seed that needs it makes. And which witnesses a run looks for depends on all earlier runs, of which the worker has
+// known only some.
+func (r *runner) learnsFrom(p *passed) bool {
+	return p.HasBaseline && r.cfg.learned() == nil || r.seen.Coverage.Witnesses.Learns(p.Seen.Coverage.Witnesses)
 }
 
 // shareKnown is for the goroutines that talk to the workers.
@@ -140,33 +152,44 @@ func (r *runner) startWorkers() bool {
 	if !isLong || w.sample.pass == nil {
 		return false
 	}
-	command := remote.Self(r.site.test, r.callOf(r.root))
-	if w.off = command == nil || runtime.GOMAXPROCS(0) == 1; w.off {
-		return false
-	}
-	if why := r.whyAlone(); why != "" {
-		r.goOnAlone(why)
+	if w.command == nil && !r.mayHaveWorkers() {
+		w.off = true
 		return false
 	}
 	n := processors.take(int(min(left, uint64(runtime.GOMAXPROCS(0)))))
 	if n == 0 { // parallel tests have them all, for now
 		return false
 	}
+	w.taken = n
 	r.shareKnown()
 	w.pool, w.refusals = remote.NewPool(), make(chan string, n)
 	for range n {
-		w.pool.Grow(w.starter(command, r.hunt.Drawn))
+		w.pool.Grow(w.starter(r.hunt.Drawn))
 	}
 	w.ahead.Next, w.ahead.Chunk = r.jobAfter, int(min(max(chunkTime/each, 1), 256))
 	w.ahead.Start(n, w.borrower(r.hunt.Drawn))
 	return true
 }
 
+// mayHaveWorkers sets their command, if it may.
+func (r *runner) mayHaveWorkers() bool {
+	command := remote.Self(r.site.test, r.callOf(r.root))
+	if command == nil || runtime.GOMAXPROCS(0) == 1 {
+		return false
+	}
+	if why := r.whyAlone(); why != "" {
+		r.goOnAlone(why)
+		return false
+	}
+	r.workers.command = command
+	return true
+}
+
 // starter returns the function that starts a worker, and checks that it has the test's system.
-func (w *workers) starter(command *remote.Command, drawn bool) func(context.Context) (*remote.Host, error) {
+func (w *workers) starter(drawn bool) func(context.Context) (*remote.Host, error) {
 	sample := w.sample
 	return func(ctx context.Context) (*remote.Host, error) {
-		host, err := command.StartCapturing(ctx)
+		host, err := w.command.StartCapturing(ctx)
 		if err != nil {
 			w.refusals <- "a worker has not come through TestMain and the set-up of the test"
 			return nil, err
@@ -174,6 +197,7 @@ func (w *workers) starter(command *remote.Command, drawn bool) func(context.Cont
 		defer context.AfterFunc(ctx, host.HangUp)()
 		all, err := runSeedsOn(host, seedsTask{Jobs: []seedJob{sample.job}, Drawn: drawn, Known: *w.known.Load()})
 		if err == nil && sample.isRepeatedBy(all[0]) {
+			host.ResetCPUTime() // a limit counts only the seeds
 			return host, nil
 		}
 		w.refusals <- fmt.Sprintf("seed %d takes another course in a worker, or logs with -v", sample.job.Seed)
@@ -219,6 +243,7 @@ func (r *runner) giveUpIfUseless() {
 func (r *runner) goOnAlone(why string) {
 	r.workers.off = true
 	r.workers.rest()
+	r.workers.giveBack()
 	if !hunt.Untimed() {
 		fmt.Print(printable("simtest: %s: the seeds run on one core, since %s\n", r.site.test, why))
 	}
@@ -231,12 +256,24 @@ func (w *workers) rest() {
 	}
 }
 
-// stop ends the workers. That comes last, since their TestMain may then remove something that the test still needs. w may be nil.
-func (w *workers) stop() {
-	if w != nil && w.pool != nil {
-		w.ahead.Stop()
-		w.pool.Close()
-		processors.give(cap(w.refusals))
+func (w *workers) giveBack() {
+	processors.give(w.taken)
+	w.taken = 0
+}
+
+// stopWorkers comes last, since their TestMain may then remove something that the test still needs. It may also check something,
+// such as the goroutines that the runs have left.
+func (r *runner) stopWorkers(t testing.TB) {
+	t.Helper()
+	w := r.workers
+	if w == nil || w.pool == nil {
+		return
+	}
+	w.ahead.Stop()
+	w.pool.Close()
+	w.giveBack()
+	if err := w.pool.Failure(); err != nil && w.used > 0 && !t.Failed() {
+		errorf(t, "simtest: ERROR: a worker has failed after its seeds; if TestMain must not run twice, set %s=0. It has printed:\n%v", remote.WorkersVariable, err)
 	}
 }
 

@@ -39,7 +39,8 @@ func Self(test string, call int) *Command {
 	if startArgs[end-1] == "--" {
 		end--
 	}
-	own := []string{"-test.run=" + pattern(test), "-test.count=1", "-test.timeout=0", "-test.cpu=", "-test.bench=", "-test.fuzz=", "-test.testlogfile="}
+	own := []string{"-test.run=" + pattern(test), "-test.count=1", "-test.timeout=0", "-test.failfast=false",
+		"-test.cpu=", "-test.bench=", "-test.fuzz=", "-test.testlogfile="}
 	return &Command{Path: path, Dir: hunt.StartDir, Args: slices.Concat(startArgs[1:end], own, startArgs[end:]), Env: startEnv, Test: test, Call: call}
 }
 

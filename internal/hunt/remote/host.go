@@ -31,7 +31,10 @@ type Host struct {
 	output bytes.Buffer  // of go test; to be read when it has ended
 	cpu    atomic.Int64  // see CPUTime
 
-	scratch []*os.File
+	uncounted time.Duration // of its CPU time
+	scratch   []*os.File    // have its output until Close, in place of the buffer
+	isLent    bool          // by a Pool
+	isLost    atomic.Bool
 }
 
 // conn takes one request at a time.
@@ -149,7 +152,12 @@ func (h *Host) meet(ctx context.Context, l net.Listener, pkg, test string) error
 		}
 		return err
 	case <-ctx.Done():
-		_ = h.cmd.Kill() // it may compile for a long time yet
+		if h.scratch == nil { // it may compile for a long time yet; a worker should come to the end of its TestMain
+			_ = h.cmd.Kill()
+		}
+		l.Close()
+		<-met
+		h.all = conns
 		return ctx.Err()
 	case <-h.ended:
 		return fmt.Errorf("%s:\n%s", unmet(test, pkg, h.output.String()), indented(h.output.String()))
@@ -252,13 +260,26 @@ func (h *Host) ask(q *request) (*reply, error) {
 }
 
 // CPUTime is that of the test and its guests until its latest reply.
-func (h *Host) CPUTime() time.Duration { return time.Duration(h.cpu.Load()) }
+func (h *Host) CPUTime() time.Duration { return time.Duration(h.cpu.Load()) - h.uncounted }
+
+// ResetCPUTime leaves out the time so far. No other goroutine may have the host yet.
+func (h *Host) ResetCPUTime() { h.uncounted += h.CPUTime() }
+
+// Failure is asked after Close. It has the output of a test that has answered all requests, and has then ended by itself
+// with an error, as after a check in TestMain.
+func (h *Host) Failure() error {
+	if status := h.cmd.ProcessState.ExitCode(); status <= 0 || status == abandonedStatus || h.isLost.Load() {
+		return nil
+	}
+	return errors.New(indented(h.output.String()))
+}
 
 // ErrLost is the error of a Host whose test has ended or does not respond. It runs no further plans.
 var ErrLost = errors.New("the test ended in the middle of a run")
 
 // lost says what became of a test that does not answer any more.
 func (h *Host) lost(err error) error {
+	h.isLost.Store(!errors.Is(err, net.ErrClosed)) // otherwise this side has hung up
 	select {
 	case <-h.ended:
 		return fmt.Errorf("%w:\n%s", ErrLost, indented(h.output.String()))
@@ -291,6 +312,8 @@ func (h *Host) Close() {
 		}
 	}
 	for _, f := range h.scratch {
+		rest, _ := takeFile(f) // it only explains a failure
+		h.output.Write(rest)
 		release(f)
 	}
 }

@@ -28,12 +28,12 @@ type Pool struct {
 	// Run starts copies of the first host, up to a limit.
 	copies      *Command
 	size, limit int
-	firstRun    time.Time
+	firstRun    func() time.Time
 }
 
 // NewPool returns one without processes.
 func NewPool() *Pool {
-	p := &Pool{idle: make(chan *Host, mostConnections)}
+	p := &Pool{idle: make(chan *Host, mostConnections), firstRun: sync.OnceValue(time.Now)}
 	p.ctx, p.cancel = context.WithCancel(context.Background())
 	return p
 }
@@ -73,7 +73,7 @@ func (p *Pool) Grow(start func(context.Context) (*Host, error)) {
 func (p *Pool) add(h *Host, connections int) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.hosts = append(p.hosts, h)
+	p.hosts, h.isLent = append(p.hosts, h), connections > 0
 	for range min(connections, cap(p.idle)-len(p.idle)) {
 		p.idle <- h
 	}
@@ -92,12 +92,15 @@ func (p *Pool) Borrow() *Host {
 // Return lets others borrow a host.
 func (p *Pool) Return(h *Host) { p.idle <- h }
 
-// Run is [Host.Run] on any idle host. If there is none, it also starts a further one.
+// Run is [Host.Run] on any idle host. If it has to wait for one, it also starts a further process.
 func (p *Pool) Run(plan faults.Plan, opt run.Options) (*run.Result, error) {
-	if p.needsCopy() {
-		p.Grow(p.copies.Start)
+	h := p.borrowBy(p.firstRun().Add(Patience))
+	if h == nil {
+		if p.mayCopy() {
+			p.Grow(p.copies.Start)
+		}
+		h = p.Borrow()
 	}
-	h := p.Borrow()
 	if h == nil {
 		return nil, ErrLost
 	}
@@ -105,15 +108,26 @@ func (p *Pool) Run(plan faults.Plan, opt run.Options) (*run.Result, error) {
 	return h.Run(plan, opt)
 }
 
-// needsCopy counts the copy that it asks for.
-func (p *Pool) needsCopy() bool {
+// borrowBy returns nil if no host is idle, now or by some time.
+func (p *Pool) borrowBy(end time.Time) *Host {
+	select {
+	case h := <-p.idle:
+		return h
+	default:
+	}
+	select {
+	case h := <-p.idle:
+		return h
+	case <-time.After(time.Until(end)):
+		return nil
+	}
+}
+
+// mayCopy counts the copy that it allows.
+func (p *Pool) mayCopy() bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if p.firstRun.IsZero() {
-		p.firstRun = time.Now()
-	}
-	isBusy := len(p.idle) == 0 && time.Since(p.firstRun) >= Patience
-	if !isBusy || p.copies == nil || p.size >= p.limit {
+	if p.copies == nil || p.size >= p.limit {
 		return false
 	}
 	p.size++
@@ -146,4 +160,14 @@ func (p *Pool) Close() {
 	}
 	p.hosts[0].Close()
 	others.Wait()
+}
+
+// Failure is the first [Host.Failure] of the hosts that were lent. It is asked after Close.
+func (p *Pool) Failure() error {
+	for _, h := range p.hosts {
+		if err := h.Failure(); err != nil && h.isLent {
+			return err
+		}
+	}
+	return nil
 }

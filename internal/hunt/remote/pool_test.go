@@ -23,7 +23,7 @@ func TestABusyPoolStartsCopiesUpToItsLimit(t *testing.T) {
 	usual := Patience
 	Patience = 0
 	defer func() { Patience = usual }()
-	plan := faults.Plan{Version: faults.Version, Seed: 1}
+	plan := faults.Plan{Version: faults.Version, Scenario: "any", Seed: 1}
 	pool := poolOfSelf(t, 2)
 	first := pool.Borrow()
 	_, ofFirst := first.Run(plan, run.Options{})
@@ -32,13 +32,13 @@ func TestABusyPoolStartsCopiesUpToItsLimit(t *testing.T) {
 	if _, err := fmt.Sscanf(fmt.Sprint(ofFirst, " ", ofCopy), "process %d process %d", &pids[0], &pids[1]); err != nil || pids[0] == pids[1] {
 		t.Errorf("got %q and %q, want two processes", ofFirst, ofCopy)
 	}
-	if pool.Borrow(); pool.needsCopy() {
+	if pool.mayCopy() {
 		t.Error("the pool exceeds its limit")
 	}
 
 	t.Setenv(WorkersVariable, "0")
 	pool = poolOfSelf(t, 2)
-	if pool.Borrow(); pool.needsCopy() {
+	if pool.mayCopy() {
 		t.Errorf("the pool ignores %s", WorkersVariable)
 	}
 }

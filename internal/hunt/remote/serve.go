@@ -105,7 +105,11 @@ func (s *Server) serve(c net.Conn) error {
 			r = q.answer(s.Decode, s.Subject)
 		}
 		r.CPU = hunt.CPUTime()
-		if err := out.Encode(r); err != nil {
+		err := out.Encode(r)
+		if _, hungUp := errors.AsType[*net.OpError](err); hungUp && q.Task != nil { // a worker runs ahead, so its last answer may be needless
+			return nil
+		}
+		if err != nil {
 			return err
 		}
 	}
@@ -138,17 +142,20 @@ func (r *request) answer(decode Decode, s reduce.Subject) *reply {
 	return out
 }
 
+// abandonedStatus is the exit status of a worker that was still in a run when its test ended.
+const abandonedStatus = 75
+
 // exitUnless ends the process if the run under way does not end soon: nobody waits for it any
 // more, and one that hangs would go on for ever. A worker is usually in a run then, so it gets more time to reach
 // the end of TestMain.
 func (s *Server) exitUnless(over <-chan struct{}) {
-	limit := time.Second
+	limit, status := time.Second, 1
 	if s.hasWorked.Load() {
-		limit = grace - time.Second
+		limit, status = grace-time.Second, abandonedStatus
 	}
 	select {
 	case <-over:
 	case <-time.After(limit):
-		child.Exit(1)
+		child.Exit(status)
 	}
 }

@@ -18,14 +18,15 @@ type Call struct {
 	Callee string // the full name of the function that it calls
 }
 
-// Recorder says why a test may look at what its callbacks have recorded, or returns "" if it cannot. It does not guess what
-// the variables of a function are for. Instead, the hunt must be the last thing that each function does, apart from further hunts.
+// Recorder says why a test may look at what its callbacks have recorded, or returns "" if it cannot. Without types, a scan
+// misses some changes of variables. So the hunt must also be the last thing that each function does, apart from further hunts.
 func Recorder(calls []Call) string { return mainModule().recorder(calls) }
 
 func (m *module) recorder(calls []Call) string {
 	s := &scan{module: m, seen: map[ast.Node]bool{}, untestable: map[Input]bool{}, targets: map[*ast.Ident]bool{}, read: map[variable]bool{}}
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	var callers []ast.Node
 	for _, c := range calls {
 		f, around := s.around(c)
 		if around == nil {
@@ -35,10 +36,11 @@ func (m *module) recorder(calls []Call) string {
 			return fmt.Sprintf("code runs after the seeds (%s:%d)", f.name, s.fset.Position(later.Pos()).Line)
 		}
 		s.reach(decl{around[0], f})
+		callers = append(callers, around[0])
 	}
 	s.drainWithAllMethods()
-	if name := s.changedVariable(); name != "" {
-		return "the test changes the package variable " + name
+	if name := s.changedVariable(callers); name != "" {
+		return "their callbacks may change the variable " + name
 	}
 	return ""
 }
@@ -174,23 +176,19 @@ func (s *scan) drainWithAllMethods() {
 	}
 }
 
-// changedVariable returns a package variable that the scanned code may change, and that a test file names, or "".
-// TestMain or a later test could read it.
-func (s *scan) changedVariable() string {
-	var changed []variable
+// changedVariable returns one that outlives a run, and that the callbacks of a hunt may change, or "". The functions that have
+// called simtest only prepare the hunt.
+func (s *scan) changedVariable(callers []ast.Node) string {
+	var names []string
 	for _, w := range s.writes {
-		if _, onlyReturned := w.at.node.(*ast.ReturnStmt); !onlyReturned {
-			changed = append(changed, w.variable)
+		_, onlyReturned := w.at.node.(*ast.ReturnStmt)
+		writer := w.at.function()
+		if !onlyReturned && !slices.Contains(callers, writer) && writer != w.function() && s.outlivesRun(w.variable) {
+			names = append(names, w.name)
 		}
 	}
 	for v := range s.read {
-		if v.hasChangingMethod() {
-			changed = append(changed, v)
-		}
-	}
-	var names []string
-	for _, v := range changed {
-		if v.file.pkg.names[v.name] == v.decl && s.isNamedByTests(v.name) {
+		if s.outlivesRun(v) && v.hasChangingMethod() {
 			names = append(names, v.name)
 		}
 	}
@@ -198,6 +196,29 @@ func (s *scan) changedVariable() string {
 		return ""
 	}
 	return slices.Min(names)
+}
+
+// outlivesRun reports whether a variable is a test's own, or a package variable that a test file names. Those that only
+// the code under test knows are safe, since each worker has its own.
+func (s *scan) outlivesRun(v variable) bool {
+	if function := v.function(); function != nil {
+		return v.isOuter() && !mentions(signatureOf(function), "World")
+	}
+	return s.isNamedByTests(v.name)
+}
+
+// function is the innermost one around some code, or nil.
+func (d decl) function() (found ast.Node) {
+	ast.Inspect(d.file.File, func(n ast.Node) bool {
+		if n == nil || n == d.node || !isWithin(d.node, n) {
+			return false
+		}
+		if signatureOf(n) != nil {
+			found = n
+		}
+		return true
+	})
+	return found
 }
 
 // hasChangingMethod reports whether a variable can change wherever it is passed. The declaration of a kit mentions the

@@ -10,7 +10,7 @@ import (
 
 func TestRecorders(t *testing.T) {
 	const hunt = "simtest.Run(t, cfg, func() {\nuse()\n})"
-	const later, changed = "code runs after the seeds", "changes the package variable rec"
+	const later, changed = "code runs after the seeds", "may change the variable rec"
 	const recorder = "type counter struct{ n int }\nfunc (c *counter) AfterStep() { c.n++ }\n"
 	for _, x := range []struct{ name, declarations, body, want string }{
 		{"the last statement", "", "n := 1\n" + hunt, ""},
@@ -25,6 +25,9 @@ func TestRecorders(t *testing.T) {
 		{"a condition", "", "if simtest.Run(t) {\ncheck(n)\n}", later},
 		{"further hunts", "", hunt + "\nsimtest.Check(t, cfg, f)\nt.Run(name, func() { simtest.Check(t, cfg, f) })", ""},
 		{"a further subtest", "", hunt + "\nt.Run(name, func() { check(n) })", later},
+		{"a map that the callback reads", "", "rec := map[int]bool{}\nsimtest.Run(t, cfg, func(w *sim.World) {\nrec[1] = !rec[1]\n})", changed},
+		{"a variable of one run", "", "simtest.Run(t, cfg, func(w *sim.World) {\nrec := 0\nadd(func() { rec++ })\n})", ""},
+		{"a setting", "", "rec := config()\nrec.Seeds = 1\n" + hunt, ""},
 		{"a counter", "var rec int\nfunc use() { rec++ }", hunt, changed},
 		{"a counter of another test", "var rec int\nfunc other() { rec++ }", hunt, ""},
 		{"a list that is only read", "var rec = []int{1}\nfunc use() int { return rec[0] }", hunt, ""},
@@ -34,7 +37,7 @@ func TestRecorders(t *testing.T) {
 		{"a kit", recorder + "var rec = Kit{Server: func() any { return &counter{} }}\nfunc use() { rec.Build() }", hunt, ""},
 	} {
 		root := t.TempDir()
-		text := "package app\nimport \"distsim/sim/simtest\"\n" + x.declarations + "\nfunc TestX() {\n" + x.body + "\n}\n"
+		text := "package app\nimport \"distsim/sim/simtest\"\n" + x.declarations + "\nfunc TestX(t *testing.T) {\n" + x.body + "\n}\n"
 		if err := os.CopyFS(root, fstest.MapFS{"go.mod": {Data: []byte("module app")}, "app_test.go": {Data: []byte(text)}}); err != nil {
 			t.Fatal(err)
 		}

@@ -179,6 +179,7 @@ func (f fixture) changeNoResult(t *testing.T) {
 		{"a log", call{test: "TestLogs", args: []string{"-test.v"}}, "world of seed 59", false},
 		{"a worker that dies", call{test: "TestWorkerDies"}, "PASS, no violations in seeds 1-60", false},
 		{"a set-up that fails", call{test: "TestSetUpFailsInWorker"}, "PASS, no violations in seeds 1-60", false},
+		{"a set-up that fails and goes on", call{test: "TestSetUpReportsInWorker"}, "PASS, no violations in seeds 1-60", false},
 		{"a set-up that differs", call{test: "TestSetUpDiffersInWorker", env: unshrunk}, "violated at 1.811s, seed 20", false},
 	} {
 		t.Run(x.name, func(t *testing.T) { f.mustAgree(t, x.call, x.want, x.spares) })
@@ -190,7 +191,7 @@ func (f fixture) leaveRecordersAlone(t *testing.T) {
 		"TestCountsLocally":     `code runs after the seeds \(hunts_test.go:\d+\)`,
 		"TestCountsForParent":   `code runs after the seeds \(hunts_test.go:\d+\)`,
 		"TestCountsForCleanup":  "the test has called t.Cleanup",
-		"TestCountsForTestMain": "the test changes the package variable total",
+		"TestCountsForTestMain": "their callbacks may change the variable total",
 	} {
 		r := f.run(t, call{test: test, env: []string{"DISTSIM_UNTIMED=", "SIM_SEEDS=10"}}, 2, false)
 		if !regexp.MustCompile("the seeds run on one core, since "+why).MatchString(r.output) || r.notes["teardown"] != nil {
@@ -206,9 +207,13 @@ func (f fixture) leaveRecordersAlone(t *testing.T) {
 }
 
 func (f fixture) endWithTestMain(t *testing.T) {
-	r := f.run(t, call{test: "TestPasses"}, 2, true)
-	if len(r.notes["teardown"]) == 0 {
-		t.Errorf("no worker has come to the end of TestMain: %v", r.notes)
+	r := f.run(t, call{test: "TestEndsEarly", env: []string{"SIM_CPU_TIME=2s"}}, 2, true)
+	if len(r.notes["teardown"]) == 0 || !strings.HasSuffix(r.output, "PASS\n") {
+		t.Errorf("want a pass, and a worker at the end of TestMain; got the notes %v and\n%s", r.notes, r.output)
+	}
+	r = f.run(t, call{test: "TestPasses", env: []string{"LEAKS=1"}}, 2, true)
+	if !regexp.MustCompile(`(?s)--- FAIL.*a worker has failed after its seeds.*found a leak`).MatchString(r.output) {
+		t.Errorf("the test hides what a worker has found in TestMain:\n%s", r.output)
 	}
 }
 

@@ -24,6 +24,10 @@ func TestMain(m *testing.M) {
 	if remote.IsCopy() {
 		notes.Add("teardown")
 	}
+	if remote.IsCopy() && os.Getenv("LEAKS") != "" {
+		fmt.Println("found a leak")
+		os.Exit(1)
+	}
 	if total > 0 {
 		fmt.Println("worlds in all:", total)
 	}
@@ -84,6 +88,17 @@ func TestSetUpFailsInWorker(t *testing.T) {
 	}
 	run(t, raft("index", 60), notes.Seeds(2))
 }
+
+func TestSetUpReportsInWorker(t *testing.T) {
+	if remote.IsCopy() {
+		notes.Meet()
+		t.Error("the port is taken")
+	}
+	run(t, raft("index", 60), notes.Seeds(2))
+}
+
+// The limit ends this test while its workers are in the middle of their seeds.
+func TestEndsEarly(t *testing.T) { run(t, raft("index", 1<<30), notes.Seeds(2)) }
 
 // A worker would hide the bug of this test.
 func TestSetUpDiffersInWorker(t *testing.T) {
