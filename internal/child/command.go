@@ -93,7 +93,8 @@ func (c *Cmd) wait() error {
 
 func (c *Cmd) release() {
 	owned.Lock()
-	if delete(owned.running, c); len(owned.running) == 0 {
+	delete(owned.running, c)
+	if len(owned.running) == 0 {
 		untie()
 	}
 	owned.Unlock()

@@ -21,7 +21,7 @@ type Ahead[J comparable, R any] struct {
 	taken   int // the jobs of the first chunk that are over
 }
 
-// A chunk has consecutive jobs. Whoever claims it runs all of them.
+// A chunk is a list of consecutive jobs. Either one worker or the hunt itself runs all of them.
 type chunk[J comparable, R any] struct {
 	jobs    []J
 	claimed atomic.Bool
@@ -102,10 +102,12 @@ func (a *Ahead[J, R]) offer(job J) {
 // result, that is the zero value.
 func (a *Ahead[J, R]) Take() (result R, begun bool) {
 	c, i := a.queue[0], a.taken
-	if a.taken++; a.taken == len(c.jobs) {
+	a.taken++
+	if a.taken == len(c.jobs) {
 		a.queue, a.taken = slices.Delete(a.queue, 0, 1), 0
 	}
-	if c.own = c.own || c.claimed.CompareAndSwap(false, true); c.own {
+	c.own = c.own || c.claimed.CompareAndSwap(false, true)
+	if c.own {
 		return result, false
 	}
 	<-c.done

@@ -89,7 +89,10 @@ func (r *runner) runSeed(t *testing.T, job seedJob) (p *passed) {
 		subtest = t
 		p = r.pass(t, job)
 	})
-	if p == nil || t.Failed() || t.Skipped() || hasLogged(t) || testing.Verbose() && hasLogged(subtest) {
+	if p == nil || t.Failed() || t.Skipped() {
+		return nil
+	}
+	if hasLogged(t) || testing.Verbose() && hasLogged(subtest) { // only the test's own process can show those messages
 		return nil
 	}
 	var err error
