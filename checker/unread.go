@@ -22,27 +22,57 @@ func byOmission(s completeSpec, view []history.Op, limit allowance) finding {
 	if len(unread) == 0 {
 		return finding{verdict: Unknown}
 	}
-	search := func(left []int, limit allowance) finding {
-		var rest []history.Op
-		for i := range view {
-			if _, omitted := slices.BinarySearch(left, i); !omitted {
-				rest = append(rest, view[i])
-			}
-		}
-		return s.byDescent(rest, limit)
-	}
 	limit = limit.ofShortcut()
-	f := ofSomeOrders(search(unread, limit))
+	f := ofSomeOrders(s.byDescent(omit(view, unread), limit))
 	end := sort.Search(len(unread), func(i int) bool { return view[unread[i]].Invoked > f.stuck })
 	limit.steps /= int64(max(end, 1))
 	for n := 1; n <= end && f.stuck == f.exhausted; n++ {
-		more := search(slices.Concat(unread[:end-n], unread[end:]), limit)
+		more := s.byDescent(omit(view, slices.Concat(unread[:end-n], unread[end:])), limit)
 		if more.verdict == Holds {
 			return more.after(f)
 		}
 		f = f.after(more)
 	}
 	return f
+}
+
+// omit returns a view without the operations at some sorted indexes.
+func omit(view []history.Op, indexes []int) (rest []history.Op) {
+	for i := range view {
+		if _, omitted := slices.BinarySearch(indexes, i); !omitted {
+			rest = append(rest, view[i])
+		}
+	}
+	return rest
+}
+
+// unreadWritesMatter reports whether they can affect an answer, such as the length of a queue. It searches without
+// them, and applies them to each state that refuses an answer, to see whether that makes the answer legal.
+func unreadWritesMatter(s completeSpec, view []history.Op) (matter bool) {
+	unread := unreadWrites(view)
+	makeLegal := func(state, in, out any) bool {
+		for _, i := range unread {
+			next, ok := s.Step(state, view[i].Input, nil, false)
+			if !ok {
+				continue
+			}
+			state = next
+			if _, ok := s.Step(state, in, out, true); ok {
+				return true
+			}
+		}
+		return false
+	}
+	watched := Spec[any, any, any]{Init: s.Init, Equal: s.Equal, Hash: s.hasher()}
+	watched.Step = func(state, in, out any, known bool) (any, bool) {
+		next, ok := s.Step(state, in, out, known)
+		if known && !ok && !matter {
+			matter = makeLegal(state, in, out)
+		}
+		return next, ok
+	}
+	s.withStates(watched).byDescent(omit(view, unread), allowance{steps: firstRound * nextRound})
+	return matter
 }
 
 // unreadWrites has the index of each operation of unknown outcome that has a value which no other input has in that field, and no output shows.

@@ -26,6 +26,8 @@ var queueOfNumbers = porcupine.Model{
 		switch {
 		case in == "length":
 			return out == len(items), items
+		case in == "full":
+			return out == (len(items) >= 9), items
 		case in.(queueCall).item != 0:
 			return true, append(slices.Clone(items), in.(queueCall).item)
 		case len(items) == 0:
@@ -46,13 +48,15 @@ func TestUnreadWritesHideNoBugOfAQueue(t *testing.T) {
 		name    string
 		in, out any
 		want    checker.Verdict
+		doubted bool
 	}{
-		{"empty", queueCall{id: 3000}, 0, checker.Holds},
-		{"an item comes twice", queueCall{id: 3000}, 2, checker.Unknown},
-		{"correct, but only with unread items", "length", 9, checker.Unknown},
+		{"empty", queueCall{id: 3000}, 0, checker.Holds, false},
+		{"an item comes twice", queueCall{id: 3000}, 2, checker.Unknown, true},
+		{"a length that counts unread items", "length", 9, checker.Unknown, false},
+		{"a limit that unread items have reached", "full", true, checker.Unknown, false},
 	} {
 		r := mustCheck(t, inTurn(append(start, c.in, c.out)...), queueOfNumbers, 4000, history.Unknown)
-		if r.Verdict != c.want || strings.Contains(doubtOf(r), "points to a bug") != (c.want == checker.Unknown) {
+		if r.Verdict != c.want || strings.Contains(doubtOf(r), "points to a bug") != c.doubted {
 			t.Errorf("%s: got %v, want %v: %s", c.name, r.Verdict, c.want, r.Detail)
 		}
 	}
