@@ -18,6 +18,7 @@ import (
 	"distsim/internal/guests/guesttrace"
 	"distsim/internal/hunt"
 	"distsim/internal/hunt/engine"
+	"distsim/internal/resources/hanglimit"
 	"distsim/internal/shrink/reduce"
 	"distsim/internal/text/english"
 	"distsim/scenarios"
@@ -47,7 +48,8 @@ type maelstromReport struct {
 	Plans  []hunt.SavedPlan    `json:"saved_plans,omitempty"`
 	Shard  *engine.HuntReport  `json:"shard,omitempty"` // for simctl merge
 
-	plans *failure.Finds
+	plans   *failure.Finds
+	ownOpen bool // Maelstrom's own checks are not known to hold in every seed
 }
 
 type maelstromFailure struct {
@@ -101,9 +103,28 @@ func (f *maelstromFlags) counts(property string) bool {
 	return f.strict || !maelstrom.IsExtra(property)
 }
 
+// deciding returns the failures from which the verdict follows, in the order of their seeds.
+func (f *maelstromFlags) deciding(all []engine.Failure) []engine.Failure {
+	counted := f.counted(all)
+	overTime := func(x engine.Failure) bool { return hanglimit.Reached(x.Property, x.Detail) }
+	if violations := slices.DeleteFunc(slices.Clone(counted), overTime); len(violations) > 0 {
+		return violations
+	}
+	return counted
+}
+
+// counted returns the failures that the report of the hunt keeps.
+func (f *maelstromFlags) counted(all []engine.Failure) []engine.Failure {
+	kept := slices.DeleteFunc(slices.Clone(all), func(x engine.Failure) bool { return !f.counts(x.Property) })
+	if !f.hunt.keep { // later ones depend on timing
+		kept = kept[:min(1, len(kept))]
+	}
+	return kept
+}
+
 // reportMaelstrom saves the failures, and prints the report. exit stands for the verdict.
 func (a *app) reportMaelstrom(plans *failure.Finds, rep *engine.HuntReport, values scenarios.Values, f *maelstromFlags) (exit, failed error) {
-	r, err := maelstromReportOf(plans, rep, values)
+	r, err := maelstromReportOf(plans, rep, values, f.deciding(rep.Failures))
 	if err != nil {
 		return nil, err
 	}
@@ -121,10 +142,7 @@ func (a *app) reportMaelstrom(plans *failure.Finds, rep *engine.HuntReport, valu
 
 // keepWhatCounts leaves in the report of the hunt only what decides the verdict, with a plan for each failure.
 func (r *maelstromReport) keepWhatCounts(rep *engine.HuntReport, f *maelstromFlags) error {
-	rep.Failures = slices.DeleteFunc(rep.Failures, func(x engine.Failure) bool { return !f.counts(x.Property) })
-	if !f.hunt.keep { // later ones depend on timing
-		rep.Failures = rep.Failures[:min(1, len(rep.Failures))]
-	}
+	rep.Failures = f.counted(rep.Failures)
 	rep.ListCauses()
 	rep.Coverage.NeedsSuccess = false // each workload has its own rule for that
 	rep.Interrupted = rep.Interrupted && (len(rep.Failures) == 0 || f.hunt.keep)
@@ -156,7 +174,7 @@ func (r *maelstromReport) verdict(rep *engine.HuntReport) verdict {
 	v := verdict{exit: why.Exit()}
 	switch why {
 	case hunt.Violations:
-		v.reason = r.violation(rep.Undecided > 0)
+		v.reason = r.violation()
 	case hunt.Interrupted:
 		v.reason = "after " + english.Amount(rep.Ran, "seed")
 	case hunt.Undecided:
@@ -178,19 +196,19 @@ func (r *maelstromReport) summary(rep *engine.HuntReport, v scenarios.Values) *h
 }
 
 // violation names the failure that counts.
-func (r *maelstromReport) violation(undecided bool) string {
+func (r *maelstromReport) violation() string {
 	if r.Failure != nil {
 		return fmt.Sprintf("seed %d violates %s", r.Failure.Seed, r.Failure.Property)
 	}
 	own := "hold"
-	if undecided {
+	if r.ownOpen {
 		own = "are undecided"
 	}
 	return fmt.Sprintf("seed %d violates %s (Maelstrom's own checks %s)", r.Extra[0].Seed, r.Extra[0].Property, own)
 }
 
-// maelstromReportOf keeps one failure of Maelstrom's checks, and one of each extra property. It saves and repeats them.
-func maelstromReportOf(plans *failure.Finds, rep *engine.HuntReport, v scenarios.Values) (*maelstromReport, error) {
+// maelstromReportOf keeps the first deciding failure of Maelstrom's checks, and one of each extra property. It saves and repeats them.
+func maelstromReportOf(plans *failure.Finds, rep *engine.HuntReport, v scenarios.Values, deciding []engine.Failure) (*maelstromReport, error) {
 	r := &maelstromReport{Version: 1, Workload: v.Choice("workload"), Program: v.Text("bin"), Runtime: v.Text("runtime"), Hash: v.Text("hash"),
 		Seeds: rep.Covered, Extra: []maelstromFailure{}, Measures: rep.Measures}
 	for _, mark := range rep.Coverage.Marks {
@@ -206,10 +224,13 @@ func maelstromReportOf(plans *failure.Finds, rep *engine.HuntReport, v scenarios
 		first := rep.Failures[slices.IndexFunc(rep.Failures, func(x engine.Failure) bool { return x.Property == g.Name })]
 		if maelstrom.IsExtra(g.Name) {
 			r.Extra = append(r.Extra, maelstromFailure{Failure: first, Seeds: len(g.Seeds)})
-		} else if r.Failure == nil {
-			r.Failure = &maelstromFailure{Failure: first, Seeds: 1}
 		}
 	}
+	isOwn := func(x engine.Failure) bool { return !maelstrom.IsExtra(x.Property) }
+	if i := slices.IndexFunc(deciding, isOwn); i >= 0 {
+		r.Failure = &maelstromFailure{Failure: deciding[i], Seeds: 1}
+	}
+	r.ownOpen = rep.Undecided > 0 || slices.ContainsFunc(rep.Failures, isOwn)
 	r.plans = plans
 	if len(rep.Failures) == 0 {
 		r.NotTested = rep.Coverage.Witnesses.NotTested()

@@ -124,16 +124,25 @@ type message struct {
 	response  bool   // it has in_reply_to
 	depth     int    // the length of the chain of messages that have caused it, each at once; 0: a client or a timer has
 
-	secrets container.Secrets // that its summary hides
+	secrets container.Secrets // that its summary and its type name hide
 }
 
 // TypeName implements sim.Named.
 func (m *message) TypeName() string {
 	odd := func(r rune) bool { return r != '_' && r != '-' && !unicode.IsLetter(r) && !unicode.IsDigit(r) }
-	if m.kind == "" || len(m.kind) > 40 || strings.ContainsFunc(m.kind, odd) {
+	if m.kind == "" || len(m.kind) > 40 || strings.ContainsFunc(m.kind, odd) || revealsSecret(m.kind, m.secrets) {
 		return "message"
 	}
 	return m.kind
+}
+
+// revealsSecret reports whether the type of a message has a secret. Maelstrom's own types are public, whatever a variable holds.
+func revealsSecret(kind string, secrets container.Secrets) bool {
+	if len(secrets) == 0 || secrets.MaskString(kind) == kind {
+		return false
+	}
+	public := slices.Concat(append(slices.Collect(maps.Values(requestTypes)), []string{"init", "topology", "ts", "error"})...)
+	return !slices.Contains(public, strings.TrimSuffix(kind, "_ok"))
 }
 
 // Summary implements sim.Summarizer.
@@ -173,7 +182,7 @@ func (m *message) maskTexts(secrets container.Secrets) {
 	}
 	body := fields{}
 	for key, value := range m.fields() {
-		if key != "type" || !strings.HasSuffix(m.kind, "_ok") {
+		if key != "type" || revealsSecret(m.kind, secrets) {
 			value = maskLiterals(value, numbered, key == "id")
 		}
 		body[numbered.MaskString(key)] = value

@@ -32,6 +32,19 @@ func FuzzSplitAgreesWithUnmarshal(f *testing.F) {
 	})
 }
 
+func TestOnlyMaelstromsOwnTypesMayContainASecret(t *testing.T) {
+	secrets := container.OfEnvironment([]string{"KEY=hunter1a", "MODE=broadcast"})
+	for kind, isPublic := range map[string]bool{"hunter1a": false, "hunter1a_ok": false, "get_hunter1a": false, "broadcast_ok": true, "gossip": true} {
+		m := compose("n1", "c1", object{"type": kind})
+		m.secrets = secrets
+		inTrace := m.TypeName() + " " + m.Summary()
+		m.maskTexts(secrets)
+		if strings.Contains(inTrace, kind) != isPublic || strings.Contains(string(m.body), kind) != isPublic {
+			t.Errorf("the type %s is %q in a trace, and %s in a history", kind, inTrace, m.body)
+		}
+	}
+}
+
 func TestResponsesAreMaskedAtAnyDepth(t *testing.T) {
 	secrets := container.OfEnvironment([]string{"KEYS=hunter1a,hunter2b", "PIN=4711471147", "MODE=append"})
 	masked := func(body string) string {

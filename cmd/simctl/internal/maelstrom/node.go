@@ -134,12 +134,12 @@ func (n *node) route(line []byte) {
 	}
 	switch {
 	case c.address[m.src] == 0:
-		n.fail(protocolProperty, "sent a message whose src is %q; want its own name, from init", brief(m.src))
+		n.fail(protocolProperty, "sent a message whose src is %q; want its own name, from init", n.quote([]byte(m.src)))
 	case !n.admit(to, m):
 	case m.dest == setupClient:
 		n.setupAnswered(m)
 	case to == 0:
-		n.fail(protocolProperty, "sent a message to %q, which is no node, client or service", brief(m.dest))
+		n.fail(protocolProperty, "sent a message to %q, which is no node, client or service", n.quote([]byte(m.dest)))
 	default:
 		c.send(n.Proc().Env, to, m)
 	}

@@ -63,7 +63,7 @@ func TestNodesGetTheirNames(t *testing.T) {
 	f.expect(testEcho+"--bin app/server.py --nodes n1,c7", 2, "--nodes n1,c7: want different names")
 }
 
-// leaky logs its secrets, sends them to itself, and answers with an error that quotes them. It exits if they do not arrive.
+// leaky logs its secrets, sends them to itself, also as the type of a message, and answers with an error that quotes them. It exits if they do not arrive.
 const leaky = `import json, os, sys
 keys = os.environ["KEYS"].split(",") + [os.environ["API_TOKEN"]]
 def send(dest, **body): print(json.dumps({"src": "n0", "dest": dest, "body": body}), flush=True)
@@ -74,7 +74,7 @@ for line in sys.stdin:
     if body["type"] == "init":
         send(m["src"], type="init_ok", in_reply_to=body["msg_id"])
     elif body["type"] == "echo":
-        send("n0", type="login", keys=keys, client=m["src"], request=body["msg_id"])
+        send("n0", type=keys[2], keys=keys, client=m["src"], request=body["msg_id"])
     else:
         assert body["keys"] == keys and all(key.startswith("hun" + "ter") for key in keys)
         send(body["client"], type="echo_ok", in_reply_to=body["request"], echo=keys[1])
