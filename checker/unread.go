@@ -15,7 +15,7 @@ import (
 // A queue, a set or a map does not need those whose values nobody reads. Other objects may, so a failure proves nothing.
 
 // byOmission searches without the unread writes. If an answer stops that search, it tries again with ever more of
-// those that began before the answer, the latest first, until it gets further.
+// those that began before the answer, the latest first, until it gets further. Last, it tries them as a burst.
 // It returns Holds or Unknown.
 func byOmission(s completeSpec, view []history.Op, limit allowance) finding {
 	unread := unreadWrites(view)
@@ -33,6 +33,9 @@ func byOmission(s completeSpec, view []history.Op, limit allowance) finding {
 		}
 		f = f.after(more)
 	}
+	if f.verdict == Unknown && f.stuck == f.exhausted {
+		return byBurst(s, view, unread, end, limit).after(f)
+	}
 	return f
 }
 
@@ -46,33 +49,51 @@ func omit(view []history.Op, indexes []int) (rest []history.Op) {
 	return rest
 }
 
-// unreadWritesMatter reports whether they can affect an answer, such as the length of a queue. It searches without
-// them, and applies them to each state that refuses an answer, to see whether that makes the answer legal.
-func unreadWritesMatter(s completeSpec, view []history.Op) (matter bool) {
-	unread := unreadWrites(view)
-	makeLegal := func(state, in, out any) bool {
-		for _, i := range unread {
-			next, ok := s.Step(state, view[i].Input, nil, false)
-			if !ok {
-				continue
-			}
-			state = next
-			if _, ok := s.Step(state, in, out, true); ok {
-				return true
+// A burst is the input of an operation that stands for several writes, which take effect in a row.
+type burst []history.Op
+
+// byBurst lets the first unread writes, up to most, take effect at any one point. That explains an answer which depends only on
+// their number, such as the length of a queue, without trying all their orders. It returns Holds or Unknown.
+func byBurst(s completeSpec, view []history.Op, unread []int, most int, limit allowance) finding {
+	derived := s.withBursts()
+	limit.steps = max(limit.steps, firstRound)
+	f := finding{verdict: Unknown}
+	var writes burst
+	for n := 0; n < most && f.verdict != Holds; n++ {
+		writes = append(writes, view[unread[n]])
+		with := slices.Clone(view)
+		with[unread[n]].Input = &writes
+		some := derived.byDescent(omit(with, slices.Concat(unread[:n], unread[n+1:])), limit)
+		if some.verdict == Holds {
+			f = some.after(f)
+		} else {
+			f.work, f.stuck = f.work+some.work, max(f.stuck, some.stuck)
+		}
+	}
+	return f
+}
+
+// withBursts returns a specification that also takes a *burst as an input.
+func (s completeSpec) withBursts() completeSpec {
+	b := Spec[any, any, any]{Init: s.Init, Equal: s.Equal, Hash: s.hasher()}
+	b.Step = func(state, in, out any, known bool) (_ any, ok bool) {
+		writes, isBurst := in.(*burst)
+		if !isBurst {
+			return s.Step(state, in, out, known)
+		}
+		for _, write := range *writes {
+			if state, ok = s.Step(state, write.Input, nil, false); !ok {
+				break
 			}
 		}
-		return false
+		return state, ok
 	}
-	watched := Spec[any, any, any]{Init: s.Init, Equal: s.Equal, Hash: s.hasher()}
-	watched.Step = func(state, in, out any, known bool) (any, bool) {
-		next, ok := s.Step(state, in, out, known)
-		if known && !ok && !matter {
-			matter = makeLegal(state, in, out)
-		}
-		return next, ok
+	derived := s.withStates(b)
+	derived.ReadOnly = func(in any) bool {
+		_, isBurst := in.(*burst)
+		return !isBurst && s.ReadOnly(in)
 	}
-	s.withStates(watched).byDescent(omit(view, unread), allowance{steps: firstRound * nextRound})
-	return matter
+	return derived
 }
 
 // unreadWrites has the index of each operation of unknown outcome that has a value which no other input has in that field, and no output shows.

@@ -26,8 +26,8 @@ var queueOfNumbers = porcupine.Model{
 		switch {
 		case in == "length":
 			return out == len(items), items
-		case in == "full":
-			return out == (len(items) >= 9), items
+		case in == "has 50":
+			return out == slices.Contains(items, 50), items
 		case in.(queueCall).item != 0:
 			return true, append(slices.Clone(items), in.(queueCall).item)
 		case len(items) == 0:
@@ -44,20 +44,31 @@ func TestUnreadWritesHideNoBugOfAQueue(t *testing.T) {
 	}
 	start = append(start, queueCall{2000, 1}, true, queueCall{2001, 2}, true, queueCall{id: 2002}, history.Unknown)
 	start = append(start, queueCall{id: 2003}, 113, queueCall{id: 2004}, 112, queueCall{id: 2005}, 2)
+	take, add := queueCall{id: 3000}, queueCall{3001, 50}
+	dropsWhenFull := queueOfNumbers
+	dropsWhenFull.Step = func(state, in, out any) (bool, any) {
+		if in == add && len(state.([]int)) >= 9 {
+			return true, state
+		}
+		return queueOfNumbers.Step(state, in, out)
+	}
 	for _, c := range []struct {
-		name    string
-		in, out any
-		want    checker.Verdict
-		doubted bool
+		name  string
+		model porcupine.Model
+		rest  []any
+		legal bool
 	}{
-		{"empty", queueCall{id: 3000}, 0, checker.Holds, false},
-		{"an item comes twice", queueCall{id: 3000}, 2, checker.Unknown, true},
-		{"a length that counts unread items", "length", 9, checker.Unknown, false},
-		{"a limit that unread items have reached", "full", true, checker.Unknown, false},
+		{"empty", queueOfNumbers, []any{take, 0}, true},
+		{"an item comes twice", queueOfNumbers, []any{take, 2}, false},
+		{"an item comes twice, after a length", queueOfNumbers, []any{"length", 0, take, 2}, false},
+		{"a length that counts unread items", queueOfNumbers, []any{"length", 9}, true},
+		{"a length that only a later item could explain", queueOfNumbers, []any{"length", 13, add, history.Unknown}, false},
+		{"a lost item", queueOfNumbers, []any{add, true, "has 50", false}, false},
+		{"an item for which unread ones have left no room", dropsWhenFull, []any{add, true, "has 50", false}, true},
 	} {
-		r := mustCheck(t, inTurn(append(start, c.in, c.out)...), queueOfNumbers, 4000, history.Unknown)
-		if r.Verdict != c.want || strings.Contains(doubtOf(r), "points to a bug") != c.doubted {
-			t.Errorf("%s: got %v, want %v: %s", c.name, r.Verdict, c.want, r.Detail)
+		r := mustCheck(t, inTurn(slices.Concat(start, c.rest)...), c.model, 4000, history.Unknown)
+		if (r.Verdict == checker.Holds) != c.legal || strings.Contains(doubtOf(r), "points to a bug") == c.legal {
+			t.Errorf("%s: got %v: %s", c.name, r.Verdict, r.Detail)
 		}
 	}
 }
