@@ -2,7 +2,6 @@ package cli
 
 import (
 	"os"
-	"slices"
 	"strings"
 	"testing"
 
@@ -30,8 +29,7 @@ func TestContainerCommandNamesSources(t *testing.T) {
 	}
 }
 
-// The headline, the explained run and the exit status all follow from these failures.
-func TestTheFailuresThatDecideAMaelstromTest(t *testing.T) {
+func TestTheExplainedRunOfMaelstromHasTheVerdictOfTheTest(t *testing.T) {
 	kinds := map[rune]engine.Failure{
 		't': {Property: hanglimit.Property, Detail: "n0 hangs: " + hanglimit.Computed + "5s"},
 		'x': {Property: "extra/definite-errors"},
@@ -40,28 +38,28 @@ func TestTheFailuresThatDecideAMaelstromTest(t *testing.T) {
 	for _, c := range []struct {
 		seeds        string // a letter for each: too slow, an extra check fails, or one of Maelstrom's
 		strict, keep bool
-		want         []uint64
+
+		explained uint64
+		exit      int
+		reason    string
 	}{
-		{"xt", true, false, []uint64{1}},
-		{"xt", false, false, []uint64{2}},
-		{"tx", true, false, []uint64{1}},
-		{"tx", true, true, []uint64{2}},
-		{"txv", false, true, []uint64{3}},
-		{"tt", true, true, []uint64{1, 2}},
+		{"xt", true, false, 1, 1, "seed 1 violates extra/definite-errors (Maelstrom's own checks hold)"},
+		{"xt", false, false, 2, 2, overTime},
+		{"tx", true, false, 1, 2, overTime},
+		{"tx", true, true, 2, 1, "seed 2 violates extra/definite-errors (Maelstrom's own checks are undecided)"},
+		{"txv", false, true, 3, 1, "seed 3 violates echoed"},
 	} {
-		var all []engine.Failure
+		rep := &engine.HuntReport{}
 		for i, kind := range c.seeds {
-			all = append(all, kinds[kind])
-			all[i].Seed = uint64(i + 1)
+			rep.Failures = append(rep.Failures, kinds[kind])
+			rep.Failures[i].Seed = uint64(i + 1)
 		}
-		f := maelstromFlags{strict: c.strict}
+		f, r := &maelstromFlags{strict: c.strict}, &maelstromReport{}
 		f.hunt.keep = c.keep
-		var got []uint64
-		for _, x := range f.deciding(all) {
-			got = append(got, x.Seed)
-		}
-		if !slices.Equal(got, c.want) {
-			t.Errorf("%+v: got the seeds %v", c, got)
+		r.choose(rep, f)
+		rep.Failures = f.counted(rep.Failures)
+		if v, seed := r.verdict(rep), r.failures()[0].Seed; seed != c.explained || v.exit != c.exit || v.reason != c.reason {
+			t.Errorf("%+v: explains seed %d, with the verdict %+v", c, seed, v)
 		}
 	}
 }

@@ -49,7 +49,7 @@ type maelstromReport struct {
 	Shard  *engine.HuntReport  `json:"shard,omitempty"` // for simctl merge
 
 	plans   *failure.Finds
-	ownOpen bool // Maelstrom's own checks are not known to hold in every seed
+	ownOpen bool // Maelstrom's own checks are not known to hold
 }
 
 type maelstromFailure struct {
@@ -103,16 +103,6 @@ func (f *maelstromFlags) counts(property string) bool {
 	return f.strict || !maelstrom.IsExtra(property)
 }
 
-// deciding returns the failures from which the verdict follows, in the order of their seeds.
-func (f *maelstromFlags) deciding(all []engine.Failure) []engine.Failure {
-	counted := f.counted(all)
-	overTime := func(x engine.Failure) bool { return hanglimit.Reached(x.Property, x.Detail) }
-	if violations := slices.DeleteFunc(slices.Clone(counted), overTime); len(violations) > 0 {
-		return violations
-	}
-	return counted
-}
-
 // counted returns the failures that the report of the hunt keeps.
 func (f *maelstromFlags) counted(all []engine.Failure) []engine.Failure {
 	kept := slices.DeleteFunc(slices.Clone(all), func(x engine.Failure) bool { return !f.counts(x.Property) })
@@ -124,7 +114,7 @@ func (f *maelstromFlags) counted(all []engine.Failure) []engine.Failure {
 
 // reportMaelstrom saves the failures, and prints the report. exit stands for the verdict.
 func (a *app) reportMaelstrom(plans *failure.Finds, rep *engine.HuntReport, values scenarios.Values, f *maelstromFlags) (exit, failed error) {
-	r, err := maelstromReportOf(plans, rep, values, f.deciding(rep.Failures))
+	r, err := maelstromReportOf(plans, rep, values, f)
 	if err != nil {
 		return nil, err
 	}
@@ -207,8 +197,8 @@ func (r *maelstromReport) violation() string {
 	return fmt.Sprintf("seed %d violates %s (Maelstrom's own checks %s)", r.Extra[0].Seed, r.Extra[0].Property, own)
 }
 
-// maelstromReportOf keeps the first deciding failure of Maelstrom's checks, and one of each extra property. It saves and repeats them.
-func maelstromReportOf(plans *failure.Finds, rep *engine.HuntReport, v scenarios.Values, deciding []engine.Failure) (*maelstromReport, error) {
+// maelstromReportOf saves and repeats the failures that it reports.
+func maelstromReportOf(plans *failure.Finds, rep *engine.HuntReport, v scenarios.Values, f *maelstromFlags) (*maelstromReport, error) {
 	r := &maelstromReport{Version: 1, Workload: v.Choice("workload"), Program: v.Text("bin"), Runtime: v.Text("runtime"), Hash: v.Text("hash"),
 		Seeds: rep.Covered, Extra: []maelstromFailure{}, Measures: rep.Measures}
 	for _, mark := range rep.Coverage.Marks {
@@ -216,21 +206,7 @@ func maelstromReportOf(plans *failure.Finds, rep *engine.HuntReport, v scenarios
 			r.Loops = append(r.Loops, loop)
 		}
 	}
-	var byProperty hunt.Groups
-	for _, x := range rep.Failures {
-		byProperty.Of(x.Property).AddSeed(hunt.Size{Seed: x.Seed})
-	}
-	for _, g := range byProperty.All {
-		first := rep.Failures[slices.IndexFunc(rep.Failures, func(x engine.Failure) bool { return x.Property == g.Name })]
-		if maelstrom.IsExtra(g.Name) {
-			r.Extra = append(r.Extra, maelstromFailure{Failure: first, Seeds: len(g.Seeds)})
-		}
-	}
-	isOwn := func(x engine.Failure) bool { return !maelstrom.IsExtra(x.Property) }
-	if i := slices.IndexFunc(deciding, isOwn); i >= 0 {
-		r.Failure = &maelstromFailure{Failure: deciding[i], Seeds: 1}
-	}
-	r.ownOpen = rep.Undecided > 0 || slices.ContainsFunc(rep.Failures, isOwn)
+	r.choose(rep, f)
 	r.plans = plans
 	if len(rep.Failures) == 0 {
 		r.NotTested = rep.Coverage.Witnesses.NotTested()
@@ -251,6 +227,31 @@ func maelstromReportOf(plans *failure.Finds, rep *engine.HuntReport, v scenarios
 		x.Repeats = x.Plan.Expect != nil && x.Plan.Expect.Hash == fmt.Sprintf("%016x", x.again.Result.Hash)
 	}
 	return r, nil
+}
+
+// choose keeps one failure of each extra property, and the first of Maelstrom's checks that decides the verdict. A step that
+// has only reached its limit of time decides nothing beside a violation.
+func (r *maelstromReport) choose(rep *engine.HuntReport, f *maelstromFlags) {
+	counted := f.counted(rep.Failures)
+	var byProperty hunt.Groups
+	for _, x := range rep.Failures {
+		byProperty.Of(x.Property).AddSeed(hunt.Size{Seed: x.Seed})
+	}
+	for _, g := range byProperty.All {
+		first := rep.Failures[slices.IndexFunc(rep.Failures, func(x engine.Failure) bool { return x.Property == g.Name })]
+		isAfterEnd := !f.hunt.keep && len(counted) > 0 && first.Seed > counted[0].Seed
+		if maelstrom.IsExtra(g.Name) && !isAfterEnd {
+			r.Extra = append(r.Extra, maelstromFailure{Failure: first, Seeds: len(g.Seeds)})
+		}
+	}
+	isOwn := func(x engine.Failure) bool { return !maelstrom.IsExtra(x.Property) }
+	isViolation := func(x engine.Failure) bool { return !hanglimit.Reached(x.Property, x.Detail) }
+	r.ownOpen = rep.Undecided > 0 || slices.ContainsFunc(counted, isOwn)
+	violated := slices.ContainsFunc(counted, isViolation)
+	decides := func(x engine.Failure) bool { return isOwn(x) && isViolation(x) == violated }
+	if i := slices.IndexFunc(counted, decides); i >= 0 {
+		r.Failure = &maelstromFailure{Failure: counted[i], Seeds: 1}
+	}
 }
 
 func (r *maelstromReport) failures() (all []*maelstromFailure) {

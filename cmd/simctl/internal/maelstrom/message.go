@@ -151,11 +151,14 @@ func (m *message) Summary() string {
 	body := m.fields()
 	for _, key := range slices.Sorted(maps.Keys(body)) {
 		if key != "msg_id" && key != "in_reply_to" && (key != "type" || m.kind != m.TypeName()) {
-			parts = append(parts, brief(m.secrets.MaskString(key))+"="+brief(string(m.secrets.Mask(body[key]))))
+			parts = append(parts, m.quote(key)+"="+m.quote(string(body[key])))
 		}
 	}
 	return strings.TrimSpace(strings.Join(append(parts, m.remark), " "))
 }
+
+// quote masks a text of the message before it shortens it, or the beginning of a secret would remain.
+func (m *message) quote(text string) string { return brief(m.secrets.MaskString(text)) }
 
 func (m *message) fields() fields {
 	body, _ := split(m.body) // parseLine has checked it
@@ -182,8 +185,10 @@ func (m *message) maskTexts(secrets container.Secrets) {
 	}
 	body := fields{}
 	for key, value := range m.fields() {
-		if key != "type" || revealsSecret(m.kind, secrets) {
+		if key != "type" || m.kind == "" {
 			value = maskLiterals(value, numbered, key == "id")
+		} else if revealsSecret(m.kind, secrets) {
+			value = encode(secrets.MaskString(m.kind))
 		}
 		body[numbered.MaskString(key)] = value
 	}
@@ -212,12 +217,12 @@ func (m *message) line() []byte {
 }
 
 // parseLine reads a line of a program's output. Its error completes "a line that …".
-func parseLine(line []byte) (*message, error) {
+func parseLine(line []byte, secrets container.Secrets) (*message, error) {
 	envelope, err := split(line)
 	if err != nil {
 		return nil, errors.New("is not JSON (logs belong on standard error)")
 	}
-	m := &message{src: envelope.text("src"), dest: envelope.text("dest"), body: bytes.Clone(envelope["body"])}
+	m := &message{src: envelope.text("src"), dest: envelope.text("dest"), body: bytes.Clone(envelope["body"]), secrets: secrets}
 	if m.body == nil || string(m.body) == "null" { // Maelstrom reads both as an empty body
 		m.body = []byte("{}")
 	}
@@ -226,10 +231,10 @@ func parseLine(line []byte) (*message, error) {
 		return nil, errors.New(`is not a message with src, dest and body`)
 	}
 	if key, ok := envelope.unknownKey("src", "dest", "body", "id"); ok {
-		return nil, fmt.Errorf("has the key %q; want only src, dest, body and id", brief(key))
+		return nil, fmt.Errorf("has the key %q; want only src, dest, body and id", m.quote(key))
 	}
 	if id := envelope["id"]; id != nil && !isInteger(id) {
-		return nil, fmt.Errorf(`has %s as its "id"; want an integer, or no such key`, brief(string(id)))
+		return nil, fmt.Errorf(`has %s as its "id"; want an integer, or no such key`, m.quote(string(id)))
 	}
 	m.kind, m.response = body.text("type"), body["in_reply_to"] != nil
 	return m, nil
@@ -238,7 +243,7 @@ func parseLine(line []byte) (*message, error) {
 // send numbers a message and sends it.
 func (c *cluster) send(env *sim.Env, to sim.NodeID, m *message) {
 	c.messages++
-	m.secrets = c.secrets
+	m.secrets = c.secrets // for those of the simulator
 	if m.id = c.messages; (to.IsServer() || isService(to)) && (env.ID().IsServer() || isService(env.ID())) {
 		c.betweenNodes++
 	}

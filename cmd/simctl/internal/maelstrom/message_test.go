@@ -3,6 +3,7 @@ package maelstrom
 import (
 	"bytes"
 	"encoding/json"
+	"fmt"
 	"maps"
 	"strings"
 	"testing"
@@ -33,14 +34,34 @@ func FuzzSplitAgreesWithUnmarshal(f *testing.F) {
 }
 
 func TestOnlyMaelstromsOwnTypesMayContainASecret(t *testing.T) {
-	secrets := container.OfEnvironment([]string{"KEY=hunter1a", "MODE=broadcast"})
-	for kind, isPublic := range map[string]bool{"hunter1a": false, "hunter1a_ok": false, "get_hunter1a": false, "broadcast_ok": true, "gossip": true} {
-		m := compose("n1", "c1", object{"type": kind})
-		m.secrets = secrets
+	secrets := container.OfEnvironment([]string{"KEY=hunter1a", "API_TOKEN=zq7xk", "MODE=broadcast"})
+	for kind, isPublic := range map[string]bool{"hunter1a": false, "hunter1a_ok": false, "zq7xk": false, "broadcast_ok": true, "gossip": true} {
+		m, err := parseLine(compose("n1", "c1", object{"type": kind}).line(), secrets)
+		if err != nil {
+			t.Fatal(err)
+		}
 		inTrace := m.TypeName() + " " + m.Summary()
 		m.maskTexts(secrets)
 		if strings.Contains(inTrace, kind) != isPublic || strings.Contains(string(m.body), kind) != isPublic {
 			t.Errorf("the type %s is %q in a trace, and %s in a history", kind, inTrace, m.body)
+		}
+	}
+}
+
+func TestAnErrorQuotesNoPartOfALongSecret(t *testing.T) {
+	token := "hunter" + strings.Repeat("x", 200)
+	secrets := container.OfEnvironment([]string{"API_TOKEN=" + token})
+	for _, rest := range []string{
+		`"SECRET":1`, `"id":"SECRET"`, `"body":{"type":"SECRET"}`, `"body":{"type":"cas","key":1,"from":"SECRET","to":2}`,
+	} {
+		m, err := parseLine([]byte(`{"src":"n1","dest":"lin-kv",`+strings.ReplaceAll(rest, "SECRET", token)+"}"), secrets)
+		got := fmt.Sprint(err)
+		if err == nil {
+			kv := service{name: "lin-kv", replicas: [2]table{{state: 1, values: map[string][]version{"1": {{1, "0"}}}}}}
+			got = fmt.Sprint(kv.handle(nil, m, m.fields()))
+		}
+		if strings.Contains(got, "hunter") || !strings.Contains(got, "API_TOKEN") {
+			t.Errorf("%s: got %s", rest, got)
 		}
 	}
 }

@@ -120,7 +120,7 @@ func (n *node) Output(data []byte) {
 // route sends a line of the program's output on its way.
 func (n *node) route(line []byte) {
 	c := n.cluster
-	m, err := parseLine(line)
+	m, err := parseLine(line, c.secrets)
 	if err != nil {
 		n.fail(protocolProperty, "printed a line that %v: %s", err, cmp.Or(n.quote(bytes.TrimSpace(line)), "it is empty"))
 		return
@@ -134,12 +134,12 @@ func (n *node) route(line []byte) {
 	}
 	switch {
 	case c.address[m.src] == 0:
-		n.fail(protocolProperty, "sent a message whose src is %q; want its own name, from init", n.quote([]byte(m.src)))
+		n.fail(protocolProperty, "sent a message whose src is %q; want its own name, from init", m.quote(m.src))
 	case !n.admit(to, m):
 	case m.dest == setupClient:
 		n.setupAnswered(m)
 	case to == 0:
-		n.fail(protocolProperty, "sent a message to %q, which is no node, client or service", n.quote([]byte(m.dest)))
+		n.fail(protocolProperty, "sent a message to %q, which is no node, client or service", m.quote(m.dest))
 	default:
 		c.send(n.Proc().Env, to, m)
 	}

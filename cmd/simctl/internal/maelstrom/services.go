@@ -44,7 +44,7 @@ func (s *service) Step(env *sim.Env, _ sim.NodeID, received sim.Message) {
 	reply := compose(s.name, m.src, response)
 	reply.depth = m.depth + 1
 	if key, t := canonical(request["key"]), &s.replicas[0]; s.name == "seq-kv" && t.read(key, s.seen[m.src]) != t.read(key, t.state) {
-		reply.remark = "[stale; the latest value is " + brief(s.cluster.secrets.MaskString(t.read(key, t.state))) + "]"
+		reply.remark = "[stale; the latest value is " + m.quote(t.read(key, t.state)) + "]"
 	}
 	s.cluster.send(env, s.cluster.address[m.src], reply)
 }
@@ -56,7 +56,7 @@ func (s *service) handle(env *sim.Env, m *message, request fields) object {
 		s.timestamp++
 		return object{"type": "ts_ok", "ts": s.timestamp - 1}
 	case s.name == "lin-tso" || !slices.Contains([]string{"read", "write", "cas"}, m.kind):
-		return failure(notSupported, "%s does not support %q", s.name, brief(m.kind))
+		return failure(notSupported, "%s does not support %q", s.name, m.quote(m.kind))
 	case s.name == "lww-kv":
 		t = &s.replicas[env.Intn("replica", len(s.replicas))]
 		delete(request, "create_if_not_exists") // Maelstrom's ignores it
@@ -64,12 +64,12 @@ func (s *service) handle(env *sim.Env, m *message, request fields) object {
 		// A request that changes nothing may be answered from any state since the one that its sender saw last.
 		oldest := max(s.seen[m.src], t.state-staleStates+1)
 		s.seen[m.src] = oldest + env.Intn("state", t.state-oldest+1)
-		if response, value := t.try(m.kind, request, s.seen[m.src]); value == "" {
+		if response, value := t.try(m, request, s.seen[m.src]); value == "" {
 			return response
 		}
 		defer func() { s.seen[m.src] = t.state }()
 	}
-	response, value := t.try(m.kind, request, t.state)
+	response, value := t.try(m, request, t.state)
 	if value != "" {
 		t.write(canonical(request["key"]), value)
 	}
@@ -88,8 +88,8 @@ type version struct {
 }
 
 // try answers a request from one state. value is what the key is to become, or "" if it stays as it is.
-func (t *table) try(kind string, request fields, state int) (response object, value string) {
-	old := t.read(canonical(request["key"]), state)
+func (t *table) try(m *message, request fields, state int) (response object, value string) {
+	kind, old := m.kind, t.read(canonical(request["key"]), state)
 	switch {
 	case kind == "write":
 		value = canonical(request["value"])
@@ -98,7 +98,7 @@ func (t *table) try(kind string, request fields, state int) (response object, va
 	case kind == "read":
 		return object{"type": "read_ok", "value": json.RawMessage(old)}, ""
 	case old != "" && old != canonical(request["from"]):
-		return failure(preconditionFailed, "current value %s is not %s", brief(old), brief(canonical(request["from"]))), ""
+		return failure(preconditionFailed, "current value %s is not %s", m.quote(old), m.quote(canonical(request["from"]))), ""
 	default:
 		value = canonical(request["to"])
 	}

@@ -18,7 +18,7 @@ func ask(t *testing.T, name string, seed uint64, requests ...string) (responses 
 	w.AddClient(sim.Go(func(p *sim.Proc) {
 		for _, request := range requests {
 			src, body, _ := strings.Cut(request, " ")
-			m, err := parseLine(fmt.Appendf(nil, `{"src":%q,"dest":%q,"body":%s}`, src, name, body))
+			m, err := parseLine(fmt.Appendf(nil, `{"src":%q,"dest":%q,"body":%s}`, src, name, body), nil)
 			if err != nil {
 				t.Error(err)
 				return
@@ -95,12 +95,12 @@ func FuzzLines(f *testing.F) {
 		f.Add([]byte(line))
 	}
 	f.Fuzz(func(t *testing.T, line []byte) {
-		m, err := parseLine(line)
+		m, err := parseLine(line, nil)
 		if err != nil {
 			return
 		}
 		m.src, m.dest = "n0", "n1" // others are refused before they are sent on
-		if again, err := parseLine(m.line()); err != nil || again.Summary() != m.Summary() {
+		if again, err := parseLine(m.line(), nil); err != nil || again.Summary() != m.Summary() {
 			t.Errorf("%q is passed on as %q: %v", line, m.line(), err)
 		}
 		if text := canonical(m.body); canonical([]byte(text)) != text {
