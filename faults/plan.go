@@ -179,6 +179,10 @@ type Expect struct {
 	// loses one of these is not confirmed as a fix. nil: it was not recorded.
 	Tested []string `json:",omitempty"`
 
+	// Idle lists the parts of the plan that had no effect even then, such as "fault 12". A change that leaves others
+	// without effect may only keep the plan from reaching the bug. nil: there were none, or they were not recorded.
+	Idle []string `json:",omitempty"`
+
 	// Draws are the kinds of random values that the nodes of a failing Go test drew. A value follows from the name of its
 	// kind, so the plan loses its run if one is renamed. nil: they were not recorded.
 	Draws []string `json:",omitempty"`
@@ -252,6 +256,7 @@ func (p Plan) Clone() Plan {
 		expect := *p.Expect
 		expect.Properties, expect.Files = slices.Clone(expect.Properties), maps.Clone(expect.Files)
 		expect.Causes, expect.Tested = slices.Clone(expect.Causes), slices.Clone(expect.Tested)
+		expect.Idle = slices.Clone(expect.Idle)
 		expect.Draws = slices.Clone(expect.Draws)
 		if s := expect.Seeds; s != nil {
 			expect.Seeds = &Seeds{slices.Clone(s.Params), slices.Clone(s.Failed), s.Near, s.Recipe, s.Every}

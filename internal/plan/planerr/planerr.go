@@ -87,10 +87,13 @@ type Unapplied struct {
 
 // String counts from 1, as people do: fault 2 (crash: {target: n1} at 100s): the run
 // was over at 6.3s.
-func (u Unapplied) String() string {
+func (u Unapplied) String() string { return fmt.Sprintf("%s (%s): %s", u.Part(), u.What, u.Why) }
+
+// Part is the beginning of String, such as "fault 2".
+func (u Unapplied) Part() string {
 	name := map[string]string{"faults": "fault", "overrides": "override", "workload": "operation"}[u.Key]
 	if name == "" {
-		return fmt.Sprintf("%s (%s): %s", u.Key, u.What, u.Why)
+		return u.Key
 	}
-	return fmt.Sprintf("%s %d (%s): %s", name, u.Index+1, u.What, u.Why)
+	return fmt.Sprintf("%s %d", name, u.Index+1)
 }

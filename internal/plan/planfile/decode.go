@@ -238,6 +238,12 @@ func (d *decoder) expect(n *node, now string) *faults.Expect {
 			e.Tested = append(e.Tested, name)
 		}
 	}
+	if v := f.take("idle"); v != nil {
+		for _, item := range d.items(v, "idle") {
+			name, _ := d.text(item, "a part of the plan")
+			e.Idle = append(e.Idle, name)
+		}
+	}
 	if v := f.take("draws"); v != nil {
 		for _, item := range d.items(v, "draws") {
 			name, _ := d.text(item, "a kind of draw")

@@ -278,6 +278,9 @@ func (w *writer) expect(e *faults.Expect) string {
 	if len(e.Tested) > 0 {
 		say("tested", w.texts(e.Tested))
 	}
+	if len(e.Idle) > 0 {
+		say("idle", w.texts(e.Idle))
+	}
 	if len(e.Draws) > 0 {
 		say("draws", w.texts(e.Draws))
 	}

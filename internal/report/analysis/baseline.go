@@ -40,6 +40,7 @@ func (a *analyzer) measure(s reduce.Subject, stop func() bool) {
 	}
 	e.Seeds = certify.MeasureSeeds(examined, plan, property, bounds)
 	all, passing := records()
+	e.Idle = certify.MeasureIdle(a.subject, plan, a.Small)
 	e.Tested = witness.Tested(all, passing, property)
 	if e.Near.Of > 0 && !certify.Suffices(e) && !costly {
 		e.Futures = certify.MeasureFutures(s, plan, property, bounds)

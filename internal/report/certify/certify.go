@@ -31,7 +31,7 @@ type Certificate struct {
 	Before   faults.Near  `json:"before"` // the change; none: the plan does not say
 	After    faults.Near  `json:"after"`
 	Enough   int          `json:"enough"` // plans to be sure; 0: no number is
-	Idle     []string     `json:"idle"`   // parts of the plan that the run was not touched by
+	Idle     []string     `json:"idle"`   // parts of the plan that have no effect, and are not in its Expect.Idle
 	Example  *faults.Plan `json:"-"`      // one that still breaks the promise
 
 	// Unpinned says that the plan itself passes, and that all else here is about the one in its Expect.Unpinned.
@@ -57,6 +57,9 @@ type Certificate struct {
 type Options struct {
 	Stop func() bool     // asked between runs; nil: never
 	Ran  func(n, of int) // called after each with the runs so far, and about how many there will be; may be nil
+
+	// Width is how many runs Check may make at once; 0: one. The result is the same.
+	Width int
 }
 
 const (
@@ -124,11 +127,13 @@ func withOwnBoot(p faults.Plan) faults.Plan {
 func Check(s reduce.Subject, p faults.Plan, property string, o Options) (*Certificate, error) {
 	e := &examiner{property: property}
 	e.enough = func(examined int) bool { return examined >= examinedAfter || e.all != nil && e.lost(p) == "" }
-	x, err := newSampler(e.watch(s), p, property, o)
+	next := &ahead{run: s.Run, width: o.Width}
+	x, err := newSampler(e.watch(reduce.Subject{Sizes: s.Sizes, Run: next.Run}), p, property, o)
 	if err != nil {
 		return nil, err
 	}
-	c := &Certificate{Verdict: Moved, Property: property, Cause: cmp.Or(x.causes...), Idle: idle(x.result), Undecided: x.judge.Open(x.result)}
+	x.ahead = next
+	c := &Certificate{Verdict: Moved, Property: property, Cause: cmp.Or(x.causes...), Idle: newlyIdle(x.result, p.Expect), Undecided: x.judge.Open(x.result)}
 	if p.Expect != nil {
 		c.Before = p.Expect.Near
 	}

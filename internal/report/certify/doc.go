@@ -19,7 +19,7 @@
 //
 // A change can also hide a plan with all its variations. So MeasureSeeds records in Expect.Seeds which generated runs
 // fail. Check repeats those, and then tries other seeds. If too few perturbed plans failed (Enough is 0), or the change
-// leaves a part of the plan without effect, the same test on the seeds decides. A test of guests can afford few seeds,
+// leaves a part of the plan without effect that Expect.Idle does not list, the same test on the seeds decides. A test of guests can afford few seeds,
 // so go test counts those that have the recipe of the seed that failed.
 //
 // If too few seeds failed too, MeasureFutures gives Expect.Futures: many more seeds, or

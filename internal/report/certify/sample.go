@@ -30,6 +30,7 @@ const mostRepeats = 200
 type sampler struct {
 	Options
 	subject  reduce.Subject
+	ahead    *ahead // beneath the subject; may be nil
 	judge    *reduce.Judge
 	property string
 	result   *run.Result // of the plan itself
@@ -76,12 +77,14 @@ func (x sample) complete(counted, violations int, spent uint64) bool {
 
 // count runs a sample and counts each trace once, unless it fails otherwise. It also returns the first plan that fails as before.
 func (s *sampler) count(x sample) (share faults.Near, example *faults.Plan) {
+	defer s.ahead.forget()
 	share.Distinct = true
 	seen, spent, repeats, violations := map[uint64]bool{}, uint64(0), 0, 0
 	for i := 0; i < x.runs && repeats < mostRepeats; i++ {
 		if x.complete(share.Of, violations, spent) || s.stopped() {
 			break
 		}
+		s.ahead.expect(i, x.runs, func(i int) faults.Plan { return s.bounded(x.plan(i)) })
 		plan := s.bounded(x.plan(i))
 		r, err := s.run(plan)
 		if err == nil && seen[r.Hash] && plan.Calm && plan.Seed != s.result.Plan.Seed {

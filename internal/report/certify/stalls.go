@@ -22,7 +22,7 @@ func (s *sampler) varyStalls(plans []faults.Plan, c *Certificate) (sure bool) {
 	if err != nil {
 		return false
 	}
-	c.Idle, sure = idle(r), c.Enough > 0
+	c.Idle, sure = newlyIdle(r, nil), c.Enough > 0
 	for _, p := range plans {
 		n, example := s.count(s.evidence(p, c.Enough))
 		c.After.Broken, c.After.Of, c.After.Distinct = c.After.Broken+n.Broken, c.After.Of+n.Of, true
@@ -33,12 +33,4 @@ func (s *sampler) varyStalls(plans []faults.Plan, c *Certificate) (sure bool) {
 		sure = sure && n.Of >= c.Enough
 	}
 	return sure
-}
-
-func idle(r *run.Result) []string {
-	list := []string{}
-	for _, u := range r.Unapplied {
-		list = append(list, u.String())
-	}
-	return list
 }

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"runtime"
 	"time"
 
 	"distsim/cmd/simctl/internal/subject"
@@ -74,7 +75,7 @@ func CheckFix(ctx context.Context, p *subject.Plan, o FixOptions) (f Fix, err er
 	if err != nil {
 		return f, err
 	}
-	f.Certificate, err = certify.Check(p.Scenario.Subject(), p.Plan, property, certify.Options{Stop: stop, Ran: estimating(o.Progress, time.Now, p.Env.Notef)})
+	f.Certificate, err = certify.Check(p.Scenario.Subject(), p.Plan, property, certify.Options{Stop: stop, Ran: estimating(o.Progress, time.Now, p.Env.Notef), Width: runtime.GOMAXPROCS(0)})
 	if err == nil && original != nil {
 		original.run(ctx, property)
 		f.addOriginal(original)
@@ -131,7 +132,7 @@ func measure(ctx context.Context, file *subject.Plan, v *subject.Version, proper
 	if pinned {
 		was, now := f.Plan.Expect, file.Plan.Expect
 		now.Near, now.Futures, now.Seeds = was.Near, was.Futures, was.Seeds
-		now.Tested = was.Tested
+		now.Tested, now.Idle = was.Tested, was.Idle
 	} else {
 		file.Plan = f.Plan
 	}
