@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"distsim/internal/text/phrase"
 	"distsim/sim"
 )
 
@@ -158,9 +159,54 @@ func (t *Teller) repetition(v sim.Violation, explains bool) []moment {
 		again.weight = named
 		return append(first[:min(len(first), roundsShown)], again)
 	case explains:
-		return []moment{again}
+		terms := t.newTerms(steps)
+		if terms != nil {
+			again.weight = named
+		}
+		return append(terms, again)
 	}
 	return nil
+}
+
+// newTerms tells the first and the last of the instants at which timers have moved servers to another term. It is for the
+// elections of a protocol whose view has no role for a candidate, and is empty if some steps have only a few.
+func (t *Teller) newTerms(steps []*sim.Record) []moment {
+	var rounds [][]*sim.Record
+	term := func(r *sim.Record) string { return t.cast.at(r.Node, r.Seq).term }
+	for _, r := range steps {
+		if r.Kind != sim.KindTimer || term(r) == t.cast.at(r.Node, r.Seq-1).term {
+			continue
+		}
+		if n := len(rounds) - 1; n >= 0 && rounds[n][0].At == r.At && term(rounds[n][0]) == term(r) {
+			rounds[n] = append(rounds[n], r)
+		} else {
+			rounds = append(rounds, []*sim.Record{r})
+		}
+	}
+	if len(rounds) < fewestRounds {
+		return nil
+	}
+	tell := func(round []*sim.Record, note string) moment {
+		var who []sim.NodeID
+		for _, r := range round {
+			who = append(who, r.Node)
+		}
+		last := round[len(round)-1]
+		if len(who) > 1 {
+			note = "at the same instant; " + note
+		}
+		return moment{seq: last.Seq, weight: named, text: phrase.AndNodes(who) + plural(who, " starts term "+term(last)), note: note}
+	}
+	return []moment{
+		tell(rounds[0], "on timer "+t.typeOf(rounds[0][0])),
+		tell(rounds[len(rounds)-1], fmt.Sprintf("the last of %d new terms", len(rounds))),
+	}
+}
+
+// TermsKeepRising reports whether the servers start new terms in a cycle, up to a violation.
+func (t *Teller) TermsKeepRising(v sim.Violation) bool {
+	steps, n := repeating(t.undisturbed(v))
+	return n > 0 && t.newTerms(steps) != nil
 }
 
 // undisturbed returns the timers of servers and the messages between them, from the last fault up to a violation.

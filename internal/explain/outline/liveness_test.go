@@ -94,6 +94,22 @@ func TestARunThatRepeatsItselfIsToldAsACycle(t *testing.T) {
 	}
 }
 
+// quietRival shows no role.
+type quietRival struct{ rival }
+
+func (r *quietRival) View(v *sim.View) { v.Int("term", int64(r.term)) }
+
+func TestALivelockWithoutRolesShowsItsTerms(t *testing.T) {
+	s := &run.System{Chaos: time.Second, Build: func(s *run.Setup) {
+		for range 3 {
+			s.World.AddServer(func() sim.Node { return &quietRival{rival{timeout: sim.Fixed(100 * time.Millisecond)}} })
+		}
+		s.Check = func() error { return errors.New("no server leads") }
+	}}
+	text := report(t, s, "check")
+	golden.InOrder(t, text, "n1, n2 and n3 start term 1 (at the same instant; on timer timeout)", "repeat the same steps every 100ms", "new terms)")
+}
+
 func TestRandomTimeoutsHaveNoPeriod(t *testing.T) {
 	text := report(t, rivals(3, sim.Uniform(100*time.Millisecond, 101*time.Millisecond)), "check")
 	golden.InOrder(t, text, "elections without a winner", "These steps repeat")

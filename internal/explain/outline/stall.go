@@ -143,7 +143,12 @@ func (b *builder) addStall() {
 	if b.stall == nil {
 		return
 	}
-	b.addLateReplies(b.addLastChange())
+	v, lastChange := b.finding.Violation, uint64(0)
+	v.Stalled = b.finding.Verdict == checker.Stalled
+	if !b.teller.TermsKeepRising(v) { // in a livelock, no change is the last one
+		lastChange = b.addLastChange()
+	}
+	b.addLateReplies(lastChange)
 	send := b.stall.message
 	if send == nil {
 		return
