@@ -14,6 +14,7 @@ type Found struct {
 	Seen   Seen
 	Before Size // of the failure that the search began with
 	Runs   int
+	Work   uint64 // the records of those runs; only Search counts them
 
 	// Least reports whether nothing single can go; false when the budget ran out first, or the search was
 	// stopped.

@@ -75,6 +75,13 @@ type SearchOptions struct {
 	Enough func() bool                           // ends the polishing of reduce.Minimize, which asks it once it has a plain plan; may be nil
 	Better func(p faults.Plan, s Seen, runs int) // called whenever there is a smaller failure; may be nil
 
+	// Effort is the work of further attempts, which reduce.Minimize makes while many faults are left; 0: it makes none.
+	Effort uint64
+
+	// Workers is called once, before the first attempt. It says how many other processes can make them, and how to ask one.
+	// If it is nil, Width goroutines make them. The result is the same.
+	Workers func() (int, Elsewhere)
+
 	// KeepClients leaves a drawn workload drawn, and only lowers its quotas. The result may be larger than
 	// with a list, but the code that chooses the operations still runs.
 	KeepClients bool
@@ -130,7 +137,7 @@ func Search(p faults.Plan, system System, o SearchOptions) (Found, error) {
 	s.joinCrashes() // which may only now be at one instant
 	least = s.confirm() && least
 	f := s.best
-	f.Before, f.Runs, f.Budget = first.Size(), s.runs, budget
+	f.Before, f.Runs, f.Work, f.Budget = first.Size(), s.runs, s.spent, budget
 	polish := s.until < budget // a pass has lowered the limit, because what is left is polish
 	f.Least, f.Stopped, f.CutShort = least, stopped, stopped || !polish && (!least || s.crowded() && s.starved)
 	return f, nil

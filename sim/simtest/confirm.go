@@ -15,7 +15,10 @@ func (r *runner) confirm(t testing.TB, o *Outcome, a attempt) {
 	}
 	var difference string
 	var err error
-	repeat := func() { difference, err = hunt.Confirm(o.Result, o.rerun) }
+	repeat := func() {
+		defer r.silence(t)()
+		difference, err = hunt.Confirm(o.Result, o.rerun)
+	}
 	failed, _ := r.failsTest(t, a, func() bool { return apart(repeat) })
 	switch {
 	case failed:

@@ -9,6 +9,7 @@ import (
 	"distsim/internal/guests"
 	"distsim/internal/report/analysis"
 	"distsim/internal/run"
+	"distsim/internal/shrink/reduce"
 	"distsim/internal/shrink/reruns"
 )
 
@@ -20,19 +21,22 @@ const guestShrink = reruns.Full * (time.Second / recordsPerSecond)
 // work is how many records a processor simulates in a time. It is never 0, which would mean a default budget.
 func work(d time.Duration) uint64 { return max(uint64(d.Seconds()*recordsPerSecond), 1) }
 
-// budgets are the work for shrinking a failed run, and that for each later step. Seeds in parallel share the
-// budget, unless the test has guests or keeps going.
-func (r *runner) budgets(failed *run.Result, limit time.Duration) (shrink, later uint64) {
-	if failed.Cost().Costly && os.Getenv("SIM_SHRINK") == "" {
-		limit = guestShrink
+// budgets are the work for the analysis of a failed run. Seeds in parallel share it, unless the test has guests or keeps going.
+func (r *runner) budgets(failed *run.Result, limit time.Duration) analysis.Budget {
+	if failed.Cost().Costly {
+		if os.Getenv("SIM_SHRINK") == "" {
+			limit = guestShrink
+		}
+		return analysis.Budget{Search: work(limit), Later: work(limit / 3)}
 	}
-	switch {
-	case failed.Cost().Costly:
-		return work(limit), work(limit / 3)
-	case r.inBatches() && !r.hunt.KeepGoing:
-		limit /= parallelShare
+	first, effort := min(limit, analysis.LongestSearch), uint64(reduce.DefaultEffort)
+	if !isDefaultShrink(limit) {
+		effort = reduce.EffortFor(limit - first)
 	}
-	return work(limit), work(limit)
+	if r.inBatches() && !r.hunt.KeepGoing {
+		first, effort = first/parallelShare, effort/parallelShare
+	}
+	return analysis.Budget{Search: work(first), Effort: effort, Later: work(first)}
 }
 
 // inBatches reports whether the runs are now seeds in parallel. Saved plans, a single seed and rapid's checks are not.

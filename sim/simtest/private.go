@@ -14,6 +14,7 @@ import (
 	"sync"
 	"testing"
 	"time"
+	"unsafe"
 
 	"pgregory.net/rapid"
 )
@@ -378,6 +379,49 @@ func ancestry(t testing.TB) iter.Seq2[string, bool] {
 			}
 		}
 	}
+}
+
+// A testLog points to the private fields that hold the messages of a test.
+type testLog struct {
+	output *[]byte
+	chatty *unsafe.Pointer // prints them at once, with -v
+	failed *bool
+
+	// As hold has found them.
+	length    int
+	printer   unsafe.Pointer
+	hadFailed bool
+}
+
+// hold lets further messages wait for release.
+func (l *testLog) hold() {
+	l.length, l.printer, l.hadFailed = len(*l.output), *l.chatty, *l.failed
+	*l.chatty = nil
+}
+
+func (l testLog) hasFailedSince() bool { return *l.failed && !l.hadFailed }
+
+// release drops those messages, or keeps them for the end of the test.
+func (l testLog) release(keep bool) {
+	*l.chatty = l.printer
+	if !keep {
+		*l.output = (*l.output)[:min(l.length, len(*l.output))]
+	}
+}
+
+// logsOf returns those of a test and its parents, or nil if another test may be running, since one of them has called t.Parallel.
+func logsOf(t testing.TB) (logs []testLog) {
+	for path := range ancestry(t) {
+		parallel, chatty := privateField[bool](t, path+"isParallel"), privateValue(t, path+"chatty")
+		l := testLog{output: privateField[[]byte](t, path+"output"), failed: privateField[bool](t, path+failedField)}
+		isKnown := parallel != nil && l.output != nil && l.failed != nil && chatty.Kind() == reflect.Pointer
+		if !isKnown || *parallel {
+			return nil
+		}
+		l.chatty = (*unsafe.Pointer)(chatty.Addr().UnsafePointer())
+		logs = append(logs, l)
+	}
+	return logs
 }
 
 // creatorsOf returns the stacks of the calls of t.Run that have led to a subtest. One is nil if package testing has changed.

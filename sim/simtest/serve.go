@@ -1,6 +1,7 @@
 package simtest
 
 import (
+	"context"
 	"fmt"
 	"runtime"
 	"sync"
@@ -30,7 +31,12 @@ func (r *runner) served(t testing.TB) bool {
 	if r.cfg.Parallel && !remote.IsCopy() {
 		s.Connections = runtime.GOMAXPROCS(0)
 	}
-	s.Task = func(task any) any { return r.runSeeds(t.(*testing.T), task.(seedsTask)) }
+	s.Task = func(ctx context.Context, task any) any {
+		if seeds, ok := task.(seedsTask); ok {
+			return r.runSeeds(t.(*testing.T), seeds)
+		}
+		return r.makeAttempt(ctx, t, task.(attemptTask))
+	}
 	s.Decode = func(data []byte) (faults.Plan, error) { return r.decode(t, "plan", data) }
 	s.Subject = reduce.Subject{Sizes: r.cfg.sizes(), Run: func(plan faults.Plan, opt run.Options) (*run.Result, error) { return r.answer(t, plan, opt) }}
 	if err := s.Serve(); err != nil {

@@ -29,10 +29,9 @@ import (
 )
 
 const (
-	defaultShrink    = 3 * time.Second
-	defaultTime      = 10 * time.Second // from a failure of handlers to its report
-	recordsPerSecond = 1_000_000        // that a processor simulates, about: what SIM_SHRINK counts, so that results do not depend on the machine
-	parallelShare    = 8                // of the budget, as many seeds of a batch may fail
+	defaultShrink    = 3 * time.Second // for the first search of a failure of handlers, and for each later step
+	recordsPerSecond = 1_000_000       // that a processor simulates, about: what SIM_SHRINK counts, so that results do not depend on the machine
+	parallelShare    = 8               // of the budget, as many seeds of a batch may fail
 )
 
 // small is what shrinking and explaining have made of a failed run.
@@ -149,7 +148,7 @@ var seedSubtest = lazyregexp.New(`/\^?seed-\d`)
 
 // steps are the budgets and deadlines for the analysis of a failed run.
 func (r *runner) steps(t testing.TB, o *Outcome, budget time.Duration, isShrunk bool) analysis.Options {
-	forSearch, later := r.budgets(o.Result, budget)
+	limits := r.budgets(o.Result, budget)
 	late, failedBefore := deadline(t), t.Failed()
 	progress := newShrinkProgress(t.Name(), len(o.Plan.Faults), time.Now)
 	search := reduce.Options{Width: 1, Better: progress.better, AnyAnomaly: r.acceptsAnyAnomaly(o), Stop: func() bool {
@@ -160,6 +159,8 @@ func (r *runner) steps(t testing.TB, o *Outcome, budget time.Duration, isShrunk 
 	}}
 	if r.cfg.Parallel {
 		search.Width = runtime.GOMAXPROCS(0)
+	} else if r.workers != nil && r.workers.shrinkers != nil {
+		search.Workers = r.findShrinkers
 	}
 	ranking := false
 	stop := func() string {
@@ -171,11 +172,12 @@ func (r *runner) steps(t testing.TB, o *Outcome, budget time.Duration, isShrunk 
 		}
 		return ""
 	}
+	limits.Time, limits.Guarded, limits.Stop = o.timeLimit(budget), true, stop
 	steps := analysis.Options{
 		Property: o.Findings[0].Property, Cause: r.mustKeep(o), OnlyIfSmaller: true,
-		Budget:  analysis.Budget{Search: forSearch, Later: later, Time: o.timeLimit(budget), Guarded: true, Stop: stop},
+		Budget:  limits,
 		Explain: true, TextOnly: true, NoRates: true, Rank: true, Certify: !isShrunk,
-		Paced: func(p analysis.Pace) { announce(t, p, forSearch, later, len(o.Plan.Faults), !isShrunk) },
+		Paced: func(p analysis.Pace) { announce(t, p, limits.Search, limits.Later, len(o.Plan.Faults), !isShrunk) },
 		AroundSearch: func(run analysis.Search) (shrink.Found, error) {
 			found, err := run(search)
 			if t.Failed() != failedBefore {
@@ -203,13 +205,15 @@ func (r *runner) acceptsAnyAnomaly(o *Outcome) bool {
 	return searchesSeeds && !selects(seedSubtest) && r.mustKeep(o) == ""
 }
 
-// timeLimit is that from a failed run to its report. One run of guests may take longer than a default, so they have none.
+// isDefaultShrink reports whether neither SIM_SHRINK nor -rapid.shrinktime has set a budget.
+func isDefaultShrink(budget time.Duration) bool {
+	return budget == defaultShrink && os.Getenv("SIM_SHRINK") == ""
+}
+
+// timeLimit is the time from a failed run to its report, if the user has set one. One run of guests may take longer, so they have none.
 func (o *Outcome) timeLimit(budget time.Duration) analysis.TimeLimit {
-	if o.Result.Cost().Costly || o.since == nil || hunt.Untimed() {
+	if isDefaultShrink(budget) || o.Result.Cost().Costly || o.since == nil || hunt.Untimed() {
 		return analysis.TimeLimit{}
-	}
-	if budget == defaultShrink && os.Getenv("SIM_SHRINK") == "" {
-		budget = defaultTime
 	}
 	return analysis.TimeLimit{All: budget, Used: o.since}
 }
@@ -284,8 +288,11 @@ func (r *runner) builder(t testing.TB) func(w *sim.World) {
 	return func(w *sim.World) { r.build(t, w) }
 }
 
-// candidate runs a plan that may fail in the same way.
+// candidate runs a plan that may fail in the same way. What the code under test prints has been seen in the first run.
 func (r *runner) candidate(t testing.TB, plan faults.Plan, opt run.Options) (*run.Result, error) {
+	if opt.Break == nil {
+		defer r.silence(t)()
+	}
 	known := opt.Witnesses
 	opt.Witnesses = nil
 	result, err := r.looks.Run(plan, opt, func(opt run.Options) (*run.Result, error) { return r.cfg.result(plan, r.builder(t), opt) })

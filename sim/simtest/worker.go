@@ -1,6 +1,7 @@
 package simtest
 
 import (
+	"context"
 	"encoding/gob"
 	"fmt"
 	"slices"
@@ -44,7 +45,7 @@ func init() {
 
 // runSeedsOn has a result for each job. It is nil for one that the test must run itself.
 func runSeedsOn(host *remote.Host, task seedsTask) ([]*passed, error) {
-	answer, err := host.Do(task)
+	answer, err := host.Do(context.Background(), task)
 	if err != nil {
 		return nil, err
 	}

@@ -43,6 +43,8 @@ type workers struct {
 	refusals chan string // has room for each worker, and gets the reason why one is unfit
 	off      bool        // for the rest of the hunt
 
+	shrinkers *shrinkers // nil: reports get none, since no copy of this test would answer
+
 	known        atomic.Pointer[known]
 	used, wasted int // seeds that workers have run
 }
@@ -266,7 +268,11 @@ func (w *workers) giveBack() {
 func (r *runner) stopWorkers(t testing.TB) {
 	t.Helper()
 	w := r.workers
-	if w == nil || w.pool == nil {
+	if w == nil {
+		return
+	}
+	defer w.shrinkers.stop()
+	if w.pool == nil {
 		return
 	}
 	w.ahead.Stop()

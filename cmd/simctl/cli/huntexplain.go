@@ -15,7 +15,7 @@ import (
 	"distsim/scenarios"
 )
 
-// firstBudget is the trace records that shrinking the first failure may simulate: about 3 CPU-seconds, as in go test.
+// firstBudget is the trace records that the first search for a smaller run may simulate: about 3 CPU-seconds, as in go test.
 const firstBudget = 3_000_000
 
 // explainFirst shrinks the first failure of a hunt, unless --shrink has, and returns its outline; "" if it has none.
@@ -29,7 +29,7 @@ func (a *app) explainFirst(ctx context.Context, plans *failure.Finds, rep *engin
 		return ""
 	}
 	if !f.shrink {
-		if err := plans.Shrink(ctx, rep, x, reduce.Options{Budget: firstBudget, Width: f.workers}); err != nil {
+		if err := plans.Shrink(ctx, rep, x, reduce.Options{Budget: firstBudget, Effort: reduce.DefaultEffort, Width: f.workers}); err != nil {
 			a.env.Notef("note: seed %d was not shrunk: %v", x.Seed, err)
 		}
 	}

@@ -13,7 +13,7 @@ import (
 type recordsValue uint64
 
 func (r *recordsValue) add(cmd *cobra.Command) {
-	cmd.Flags().Var(r, "records", "the trace records that shrinking may simulate (default 10 million; with guests 120 million, or 60 reruns)")
+	cmd.Flags().Var(r, "records", "the trace records that shrinking may simulate (default 50 million; with guests 120 million, or 60 reruns)")
 }
 
 // String is the number as --records takes it.

@@ -234,9 +234,9 @@ func (h *Host) Run(plan faults.Plan, opt run.Options) (*run.Result, error) {
 	return result, err
 }
 
-// Do has the test carry out a task of its own; see [Server.Task].
-func (h *Host) Do(task any) (answer any, err error) {
-	r, err := h.ask(&request{Version: version, Task: task})
+// Do has the test carry out a task of its own; see [Server.Task]. When the context ends, it asks for an early answer.
+func (h *Host) Do(ctx context.Context, task any) (answer any, err error) {
+	r, err := h.askUntil(ctx, &request{Version: version, Task: task})
 	if err != nil {
 		return nil, err
 	}
@@ -244,19 +244,35 @@ func (h *Host) Do(task any) (answer any, err error) {
 }
 
 // ask sends a request on a free connection and waits for the reply.
-func (h *Host) ask(q *request) (*reply, error) {
+func (h *Host) ask(q *request) (*reply, error) { return h.askUntil(context.Background(), q) }
+
+func (h *Host) askUntil(ctx context.Context, q *request) (*reply, error) {
 	c := <-h.conns
 	defer func() { h.conns <- c }()
 	var r reply
 	err := c.out.Encode(q)
 	if err == nil {
-		err = c.in.Decode(&r)
+		err = c.await(ctx, &r)
 	}
 	if err != nil {
 		return nil, h.lost(err)
 	}
 	h.cpu.Store(int64(r.CPU))
 	return &r, nil
+}
+
+// await reads a reply. If the context ends first, it cancels the request, and still waits.
+func (c *conn) await(ctx context.Context, r *reply) error {
+	sent := make(chan struct{})
+	stop := context.AfterFunc(ctx, func() {
+		defer close(sent)
+		_ = c.out.Encode(&request{Cancel: true}) // Decode fails too
+	})
+	err := c.in.Decode(r)
+	if !stop() {
+		<-sent // or it could cancel the next request
+	}
+	return err
 }
 
 // CPUTime is that of the test and its guests until its latest reply.

@@ -94,7 +94,9 @@ func (p *Pool) Return(h *Host) { p.idle <- h }
 
 // Run is [Host.Run] on any idle host. If it has to wait for one, it also starts a further process.
 func (p *Pool) Run(plan faults.Plan, opt run.Options) (*run.Result, error) {
-	h := p.borrowBy(p.firstRun().Add(Patience))
+	patience, cancel := context.WithDeadline(p.ctx, p.firstRun().Add(Patience))
+	defer cancel()
+	h := p.TryBorrow(patience)
 	if h == nil {
 		if p.mayCopy() {
 			p.Grow(p.copies.Start)
@@ -108,8 +110,8 @@ func (p *Pool) Run(plan faults.Plan, opt run.Options) (*run.Result, error) {
 	return h.Run(plan, opt)
 }
 
-// borrowBy returns nil if no host is idle, now or by some time.
-func (p *Pool) borrowBy(end time.Time) *Host {
+// TryBorrow returns nil if no host is idle, now or before the context ends.
+func (p *Pool) TryBorrow(ctx context.Context) *Host {
 	select {
 	case h := <-p.idle:
 		return h
@@ -118,7 +120,7 @@ func (p *Pool) borrowBy(end time.Time) *Host {
 	select {
 	case h := <-p.idle:
 		return h
-	case <-time.After(time.Until(end)):
+	case <-ctx.Done():
 		return nil
 	}
 }

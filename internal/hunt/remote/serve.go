@@ -1,6 +1,7 @@
 package remote
 
 import (
+	"context"
 	"encoding/gob"
 	"errors"
 	"net"
@@ -42,7 +43,8 @@ type Server struct {
 	Copy        *Command          // see hello
 
 	// Task answers [Host.Do] of another process of the same binary. Both its types must be registered with package gob.
-	Task func(task any) (answer any)
+	// The context ends when nobody needs the answer any more.
+	Task func(ctx context.Context, task any) (answer any)
 
 	hasWorked atomic.Bool // it has got a task
 }
@@ -74,18 +76,12 @@ func (s *Server) serve(c net.Conn) error {
 	if err := out.Encode(hello{version, s.Connections, s.Subject.Sizes != nil, s.Experiment.Param, s.Copy}); err != nil {
 		return err
 	}
-	requests, over := make(chan request), make(chan struct{})
+	requests, over := make(chan received), make(chan struct{})
 	defer close(over)
 	go func() {
 		defer close(requests)
-		for {
-			var q request
-			if in.Decode(&q) != nil { // the other side has hung up
-				go s.exitUnless(over)
-				return
-			}
-			requests <- q
-		}
+		receive(in, requests)
+		go s.exitUnless(over)
 	}()
 	for q := range requests {
 		if q.Version != version { // a simctl that has not checked the hello may decode only this part of a reply
@@ -98,7 +94,7 @@ func (s *Server) serve(c net.Conn) error {
 		switch {
 		case q.Task != nil:
 			s.hasWorked.Store(true)
-			r = &reply{Answer: s.Task(q.Task)}
+			r = &reply{Answer: s.Task(q.ctx, q.Task)}
 		case q.Experiment != nil:
 			r = q.Experiment.answer(s.Experiment)
 		default:
@@ -114,6 +110,26 @@ func (s *Server) serve(c net.Conn) error {
 		}
 	}
 	return nil
+}
+
+// A received request has a context, which the next message ends.
+type received struct {
+	request
+	ctx context.Context
+}
+
+// receive passes requests on until the other side hangs up.
+func receive(in *gob.Decoder, requests chan<- received) {
+	var q request
+	for err := in.Decode(&q); err == nil; {
+		ctx, cancel := context.WithCancel(context.Background())
+		if !q.Cancel {
+			requests <- received{q, ctx}
+		}
+		q = request{}
+		err = in.Decode(&q)
+		cancel()
+	}
 }
 
 // answer carries out a request.

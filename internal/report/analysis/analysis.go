@@ -112,7 +112,8 @@ func (a *analyzer) search(o reduce.Options, stop Stop) (found shrink.Found, why 
 		parts = laterSteps
 	}
 	g, own := budget.guard(failed, parts), o.Stop
-	o.Budget, o.Enough = budget.Search, budget.Time.after(budget.Time.share(forPolishing))
+	o.Workers = watched(o.Workers, a.o.Cause, g)
+	o.Budget, o.Effort, o.Enough = budget.Search, budget.Effort, budget.Time.after(budget.Time.share(forPolishing))
 	o.Stop = g.stop(func() bool { return own != nil && own() || stop.now() })
 	s = searched(g.subject(s))
 	if a.o.Shrink == FewFaults {

@@ -9,6 +9,7 @@ import (
 // A Budget bounds a whole analysis. The zero Budget has the default work for each step, and no clock.
 type Budget struct {
 	Search uint64 // the records of all runs of a search; 0: see shrink.DefaultBudget
+	Effort uint64 // likewise of the further attempts for a failure that keeps many faults; 0: there are none
 	Later  uint64 // likewise for each later step; 0: a few million, by the cost of the run
 
 	Time TimeLimit
@@ -18,6 +19,10 @@ type Budget struct {
 
 	Stop Stop
 }
+
+// LongestSearch is the part of SIM_SHRINK for the first search of a failure of handlers. The rest is for further attempts.
+// Tests of this module lower it.
+var LongestSearch = 10 * time.Second
 
 // A Stop says why the running step must end, or returns "". A nil Stop never ends one.
 type Stop func() (why string)

@@ -10,6 +10,7 @@
 //
 //   - analysis.go has the steps, and options.go what a caller can ask of them.
 //   - budget.go divides work and time among the steps, and guard.go ends a step that its work fails to bound.
+//   - attempt.go is the part of a search that another process can take over.
 //   - reruns.go has the shortcuts of each step's reruns.
 //   - baseline.go measures how many similar runs fail.
 //   - costly.go estimates the time of costly reruns, and avoids repeating them.

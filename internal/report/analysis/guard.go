@@ -34,8 +34,10 @@ func (b Budget) guard(failed *run.Result, parts time.Duration) guard {
 	if !b.Guarded || failed.Cost().Costly {
 		return guard{}
 	}
-	return guard{overrun.Start(grace(b.Search)/parts, failed.World == nil), new(atomic.Bool)}
+	return startGuard(overrun.Start(grace(b.Search)/parts, failed.World == nil))
 }
+
+func startGuard(watch *overrun.Guard) guard { return guard{watch, new(atomic.Bool)} }
 
 // reason says why the guard has ended its step; "" if it has not.
 func (g guard) reason() string { return g.watch.Reason() }

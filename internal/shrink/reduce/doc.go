@@ -27,6 +27,8 @@
 // repertoire.go has their faults. Reduce removes what it can from each plan that they find. The last stage polishes a
 // small plan with other seeds (roles.go) and with walk.
 //
+// If more than four faults are left, Minimize starts this search again and again with other seeds, on all processors (attempts.go).
+//
 // The ways overlap, and a small change of one gives other plans for many failures, some larger and some smaller. So judge
 // a change by the whole zoo, and by a failure that needs the way: without depose, seed 120 of the README's test with local
 // reads has no plain plan, for example.

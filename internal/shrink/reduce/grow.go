@@ -112,7 +112,7 @@ func (g *grower) offer(p faults.Plan, records uint64) bool {
 	if !x.try(p, records) {
 		return false
 	}
-	gains := slices.Compare(simplicity(&x.best)[:2], simplicity(&before)[:2]) < 0
+	gains := hasFewerFaults(&x.best, &before)
 	if simpler(&before, &x.best) || x.whole.any && !gains {
 		x.best = before
 	}

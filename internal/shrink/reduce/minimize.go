@@ -17,7 +17,9 @@ import (
 // Minimize looks for the simplest plan that violates a property as a finished run did. It first looks for a plain
 // one: calm, without overrides, and with at most three faults. Of those it prefers few faults, then few operations.
 //
-// If it finds none, it looks for a plan with as few steps as possible. A step is a delivery, a timer, a crash or a restart.
+// While more than four faults are left, it makes further attempts, up to Options.Effort; see attempts.go.
+//
+// If it finds no plain plan, it looks for a plan with as few steps as possible. A step is a delivery, a timer, a crash or a restart.
 // That plan fixes their order with overrides and pauses, within the fault model. While it is long, Minimize makes further
 // searches. The largest has twice Options.Budget, and all have about ten times that. It is the result unless it shows more faults.
 //
@@ -40,7 +42,7 @@ func Minimize(s Subject, failing *run.Result, property string, count FaultCount,
 	if !m.converged {
 		first = m.begin(first)
 		m.rule = m.quotaRule(first.run)
-		m.simplify(first)
+		m.grow(first)
 	}
 	if m.alike != anomaly {
 		first = m.best
@@ -49,8 +51,10 @@ func Minimize(s Subject, failing *run.Result, property string, count FaultCount,
 	if !m.converged && !m.stopped() {
 		m.search(first)
 	}
-	if few := m.fewFaults; few != nil && few != m.best && !o.FewestSteps && (few.Size().Faults == 0 || m.shownFaults(few) < m.shownFaults(m.best)) {
-		m.keep(few)
+	m.preferFewFaults()
+	if first.isPinned() && m.mayAttempt() && m.shownFaults(m.best) > ReadableFaults {
+		m.attempt(newAttempts(m, first))
+		m.preferFewFaults()
 	}
 	f := m.best.Found
 	f.Before, f.StepsBefore, f.Runs, f.Budget = before, stepsBefore, m.runs, o.Budget
@@ -59,7 +63,48 @@ func Minimize(s Subject, failing *run.Result, property string, count FaultCount,
 	}
 	f.Stopped, f.Another = m.stopped(), m.alike != anomaly
 	f.CutShort = f.Stopped || m.starved || !m.converged && (f.Steps > 2*short || f.Steps == stepsBefore)
+	if m.attempted && !f.Stopped { // no fault is left untested, or all the work has not been enough
+		f.CutShort, f.Budget = m.shownFaults(m.best) > testable, o.Budget+o.Effort
+	}
 	return f, nil
+}
+
+// preferFewFaults makes the failure that pins no schedule the result, if it shows fewer faults.
+func (m *minimizer) preferFewFaults() {
+	if few := m.fewFaults; few != nil && few != m.best && !m.o.FewestSteps && (few.Size().Faults == 0 || m.shownFaults(few) < m.shownFaults(m.best)) {
+		m.keep(few)
+	}
+}
+
+// grow looks for a plain plan. Further attempts follow at once, unless the search of schedules is more promising.
+func (m *minimizer) grow(first *failure) {
+	if first.isPinned() {
+		m.simplify(first, nil)
+		return
+	}
+	a := newAttempts(m, first)
+	a.anyAnomaly = m.o.AnyAnomaly
+	defer a.cancel()
+	m.simplify(first, a.prepare)
+	if m.mayAttempt() {
+		m.attempt(a)
+	}
+}
+
+func (m *minimizer) mayAttempt() bool {
+	return m.o.Effort > 0 && m.fewFaults != nil && hasManyFaults(&m.fewFaults.Found) && !m.scripted && !m.stopped()
+}
+
+// attempt improves the failure that pins no schedule. A plain plan ends the search.
+func (m *minimizer) attempt(a *attempts) {
+	defer a.cancel()
+	a.best = m.fewFaults
+	a.run()
+	m.fewFaults, m.attempted = a.best, true
+	if IsPlain(a.best.Plan) && !m.o.FewestSteps {
+		m.converged = true
+		m.keep(a.best)
+	}
 }
 
 // A FaultCount says how many faults the report of a failure will list, or 0 and false if it cannot tell. It may repeat the run.
@@ -94,6 +139,8 @@ type minimizer struct {
 	converged bool // some search has ended before its budget
 	starved   bool // the budget was too small for the search of a plain plan
 	patient   bool // candidates get the whole extra time for late work; otherwise only the result does
+	scripted  bool // no model covers the faults, so no others may replace them
+	attempted bool // the first search has left many faults, and further ones have followed
 	runs      int
 	best      *failure
 	fewFaults *failure // the simplest that pins no schedule; may be nil
@@ -109,6 +156,9 @@ type failure struct {
 	run *run.Result
 }
 
+// isPinned reports whether a planner has ordered single messages.
+func (f *failure) isPinned() bool { return len(f.Plan.Overrides) > 0 }
+
 func (m *minimizer) stopped() bool { return m.o.Stop != nil && m.o.Stop() }
 
 func (m *minimizer) longerThan(steps int) bool { return m.best.Steps > steps && !m.stopped() }
@@ -122,18 +172,20 @@ func (m *minimizer) begin(first *failure) *failure {
 	if bare == nil {
 		return first
 	}
-	m.faultless = m.faultless || expectsAllWork(first.run, finding)
+	isSpecific := finding.Verdict == checker.Violated // unlike a stall, which a client that ends early can cause in correct code too
+	m.faultless = m.faultless || isSpecific || expectsAllWork(first.run, finding)
 	m.keep(bare)
 	return bare
 }
 
 // simplify looks for a plain plan. One of those ends the search, and so do faults that no model covers.
-func (m *minimizer) simplify(first *failure) {
+func (m *minimizer) simplify(first *failure, struggles func()) {
 	from := first.run
 	if earlier := m.unpinned(first); earlier != nil {
 		from = earlier
 	}
 	x := newSimplifier(m, from)
+	x.struggles = struggles
 	small, err := x.simplify()
 	if err != nil {
 		return
@@ -148,11 +200,11 @@ func (m *minimizer) simplify(first *failure) {
 	}
 	if m.fewFaults == nil && (m.rule != rule || !m.patient) {
 		m.patient = m.patient || m.rule == rule // in that plan the work was only late
-		m.simplify(first)
+		m.simplify(first, struggles)
 		return
 	}
-	scripted := first.run.OutsideModel != nil || first.run.Bounds.Script && len(first.Plan.Faults) > 0
-	m.converged = scripted || m.fewFaults != nil && IsPlain(m.fewFaults.Plan) && !m.o.FewestSteps
+	m.scripted = first.run.OutsideModel != nil || first.run.Bounds.Script && len(first.Plan.Faults) > 0
+	m.converged = m.scripted || m.fewFaults != nil && IsPlain(m.fewFaults.Plan) && !m.o.FewestSteps
 	if m.fewFaults != nil && (m.converged || m.alike != anomaly) {
 		m.keep(m.fewFaults)
 	}

@@ -36,21 +36,29 @@ func simplicity(f *shrink.Found) []uint64 {
 
 func simpler(a, b *shrink.Found) bool { return slices.Compare(simplicity(a), simplicity(b)) < 0 }
 
+func hasFewerFaults(a, b *shrink.Found) bool {
+	return slices.Compare(simplicity(a)[:2], simplicity(b)[:2]) < 0
+}
+
 // A simplifier looks for a plain plan with the failure of a run. Its result never has more faults than that run.
 type simplifier struct {
 	brief, whole *judge
 	failing      *run.Result
 	o            Options
 
-	best   shrink.Found // confirmed by a whole run
-	glance shrink.Ask   // the least of a run that shows the failure
-	unit   uint64       // the budget of the first stage; the others get parts of it
-	wait   uint64       // the records of the failing run between its fault phase and its violation
-	spent  uint64
-	runs   int
-	cut    bool // the latest search of reduce has ended for lack of budget
+	best     shrink.Found // confirmed by a whole run
+	glance   shrink.Ask   // the least of a run that shows the failure
+	unit     uint64       // the budget of the first stage; the others get parts of it
+	wait     uint64       // the records of the failing run between its fault phase and its violation
+	spent    uint64
+	runs     int
+	removing uint64 // the work of shrink.Search, which has budgets of its own
+	cut      bool   // the latest search of reduce has ended for lack of budget
 
 	seed, draws uint64 // that growers have used
+
+	isFurther bool   // it makes an attempt, after the first search of a failure
+	struggles func() // is called now and then while growing is slow and many faults are left; may be nil
 }
 
 // leastCost is what a run counts for at least, in records: its world must be built, even if its plan does not fit.
@@ -153,13 +161,19 @@ func (x *simplifier) search() {
 		}
 		removed = budget
 	}
-	if x.best.Size().Faults <= manyFaults {
+	if x.isFurther { // the first search has tried to remove faults from this plan
+		removed = x.unit
+	}
+	if x.best.Size().Faults <= manyFaults && removed == 0 {
 		remove(x.unit)
 	} else if len(x.best.Plan.Overrides) == 0 {
 		x.dropLateFaults()
 	}
 	var g *grower
 	for over := x.until(x.growth()); !IsPlain(x.best.Plan) && !x.whole.bounds.Script && !over(); {
+		if x.struggles != nil && x.spent > 2*usualUnit && hasManyFaults(&x.best) {
+			x.struggles()
+		}
 		if g == nil {
 			g = newGrower(x)
 		}
@@ -336,6 +350,7 @@ func (x *simplifier) reduce(budget uint64) {
 	o.Budget, o.FaultsFirst = budget, true
 	small, err := shrink.Search(x.best.Plan, x.brief.system(), o)
 	x.runs += small.Runs
+	x.removing += small.Work
 	if err != nil {
 		return
 	}

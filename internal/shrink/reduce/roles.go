@@ -47,7 +47,7 @@ func (x *simplifier) recasts() (all []faults.Plan) {
 		p.Faults = slices.Delete(p.Faults, i, i+1)
 		all = append(all, p)
 	}
-	return slices.Concat(all, x.withFewerServers(base), x.faultless(base), withoutAClient(base))
+	return slices.Concat(all, x.withFewerServers(base), x.faultless(base), withoutAClient(base), withoutOperations(base))
 }
 
 // withFewerServers keeps at least three, since a majority of two is everybody.
@@ -98,4 +98,17 @@ func withoutAClient(base faults.Plan) (all []faults.Plan) {
 		all = append(all, p)
 	}
 	return all
+}
+
+// withoutOperations is for a plan without faults. Its last operations may only delay a failure that needs none.
+func withoutOperations(base faults.Plan) []faults.Plan {
+	hasSome := slices.ContainsFunc(base.Quotas, func(q faults.Quota) bool { return q.Ops > 0 })
+	if len(base.Faults) > 0 || !hasSome {
+		return nil
+	}
+	p := base.Clone()
+	for i := range p.Quotas {
+		p.Quotas[i].Ops = 0
+	}
+	return []faults.Plan{p}
 }

@@ -144,7 +144,7 @@ func (r *Report) steps(ctx context.Context) analysis.Options {
 	_, builtIn := scenarios.Find(scenarios.All(), s.Scenario.Name)
 	o := analysis.Options{
 		Property: asked.Property, Cause: asked.Cause, Certify: asked.Out != nil, BuiltIn: builtIn,
-		Budget: analysis.Budget{Search: asked.Search.Budget, Guarded: true, Stop: interrupted(ctx)},
+		Budget: r.budget(ctx),
 		AroundSearch: func(search analysis.Search) (small shrink.Found, err error) {
 			bounds := asked.Search
 			bounds.KeepShrunk = asked.Explain && asked.Out == nil // it then lists the steps that a replay does
@@ -173,6 +173,20 @@ func (r *Report) steps(ctx context.Context) analysis.Options {
 		o.Rank, o.RankElsewhere = asked.Rank, s.Scenario.RankElsewhere
 	}
 	return o
+}
+
+// budget has the work for shrinking. For handlers, the records beyond the default of one search are for further attempts.
+func (r *Report) budget(ctx context.Context) analysis.Budget {
+	asked := r.Asked.Search
+	b := analysis.Budget{Search: asked.Budget, Effort: asked.Effort, Guarded: true, Stop: interrupted(ctx)}
+	switch first := shrink.DefaultBudget(false); {
+	case r.Failed.Result.Cost().Costly:
+	case asked.Budget == 0:
+		b.Effort = reduce.DefaultEffort
+	case asked.Budget > first:
+		b.Search, b.Effort = first, asked.Budget-first
+	}
+	return b
 }
 
 // shrink is a search that shows its progress.

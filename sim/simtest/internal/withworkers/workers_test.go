@@ -153,6 +153,7 @@ func (f fixture) mustAgree(t *testing.T, c call, want string, spares bool) {
 func TestWorkers(t *testing.T) {
 	f := compile(t, "hunts").elsewhere(t)
 	t.Run("change no result", f.changeNoResult)
+	t.Run("shrink to the same plan", f.shrinkAlike)
 	t.Run("leave a recorder alone", f.leaveRecordersAlone)
 	t.Run("end with TestMain", f.endWithTestMain)
 	t.Run("die with the test", f.dieWithTheTest)
@@ -184,6 +185,26 @@ func (f fixture) changeNoResult(t *testing.T) {
 	} {
 		t.Run(x.name, func(t *testing.T) { f.mustAgree(t, x.call, x.want, x.spares) })
 	}
+}
+
+func (f fixture) shrinkAlike(t *testing.T) {
+	c := call{test: "TestIsHardToShrink", env: []string{"SIM_SEED=20", "SIM_SHRINK=4s"}}
+	alone := f.run(t, c, 1, false)
+	if !strings.Contains(alone.output, "Tested: the 2 faults (!) are enough") {
+		t.Fatalf("want a finished report, got:\n%s", alone.output)
+	}
+	if n := strings.Count(alone.output, "a world is built"); n != 3 {
+		t.Errorf("the output has %d lines of the worlds; want only the 3 of the first run", n)
+	}
+	for _, cores := range []int{2, 5} {
+		r := f.run(t, c, cores, false)
+		r.mustEqual(t, alone)
+		if len(r.notes["shrinker"]) < 2 {
+			t.Errorf("on %d cores, want attempts in several workers; got the notes %v", cores, r.notes)
+		}
+	}
+	c.env = append(c.env, "DIFFERS=1")
+	f.run(t, c, 2, false).mustEqual(t, alone)
 }
 
 func (f fixture) leaveRecordersAlone(t *testing.T) {

@@ -3,13 +3,16 @@ package hunts
 
 import (
 	"fmt"
+	"log"
 	"os"
+	"sync"
 	"testing"
 	"time"
 
 	"distsim/checker/spec"
 	"distsim/faults"
 	"distsim/internal/hunt/remote"
+	"distsim/internal/report/analysis"
 	"distsim/scenarios"
 	"distsim/sim"
 	"distsim/sim/simtest"
@@ -20,6 +23,7 @@ var total int
 
 func TestMain(m *testing.M) {
 	remote.Patience = 0
+	log.SetFlags(0)
 	m.Run()
 	if remote.IsCopy() {
 		notes.Add("teardown")
@@ -48,6 +52,24 @@ func TestPasses(t *testing.T) { run(t, raft("index", 100), notes.Seeds(2)) }
 func TestDrawn(t *testing.T) { simtest.Check(t, raft("index", 200), notes.Seeds(2)) }
 
 func TestFails(t *testing.T) { run(t, raft("local", 300), notes.Seeds(2)) }
+
+// The first search of this test is too short for a small plan. Its worlds print, as a library may.
+func TestIsHardToShrink(t *testing.T) {
+	analysis.LongestSearch = 100 * time.Millisecond
+	reads := "local"
+	if remote.IsCopy() && os.Getenv("DIFFERS") != "" {
+		reads = "index"
+	}
+	note := sync.OnceFunc(func() { notes.Add("shrinker") })
+	simtest.Run(t, raft(reads, 300), func(t *testing.T, _ *sim.World) {
+		if remote.IsCopy() {
+			note()
+		}
+		log.Print("a world is built")
+		fmt.Println("a world is built")
+		t.Log("a world is built")
+	})
+}
 
 func TestSecondHunt(t *testing.T) {
 	build := notes.Seeds(2)

@@ -1,0 +1,45 @@
+package analysis
+
+import (
+	"context"
+
+	"distsim/internal/report/cause"
+	"distsim/internal/resources/overrun"
+	"distsim/internal/run"
+	"distsim/internal/shrink"
+	"distsim/internal/shrink/reduce"
+)
+
+// Attempt makes one for a search in another process, with the subject that [Run] would make of this one.
+// It returns false if that subject does not repeat the failure.
+func Attempt(s reduce.Subject, a shrink.Attempt, stop func() bool) (shrink.Attempted, bool) {
+	if a.Cause != "" {
+		failed, err := s.Run(a.Failing.Clone(), run.Options{})
+		if err != nil {
+			return shrink.Attempted{}, false
+		}
+		s, _ = cause.Only(cause.Leading(s, a.Cause), failed, a.Property, a.Cause)
+	}
+	g := startGuard(overrun.Start(grace(a.Budget), false))
+	result, ok := reduce.MakeAttempt(searched(g.subject(s)), a, g.stop(stop))
+	result.Overrun = g.reason()
+	return result, ok
+}
+
+// watched tells the workers which cause to keep, and ends a search when the guard of one has ended an attempt.
+func watched(find func() (int, shrink.Elsewhere), cause string, g guard) func() (int, shrink.Elsewhere) {
+	if find == nil {
+		return nil
+	}
+	return func() (int, shrink.Elsewhere) {
+		workers, elsewhere := find()
+		return workers, func(ctx context.Context, a shrink.Attempt) (shrink.Attempted, bool) {
+			a.Cause = cause
+			result, ok := elsewhere(ctx, a)
+			if g.watch != nil {
+				g.watch.End(result.Overrun)
+			}
+			return result, ok
+		}
+	}
+}

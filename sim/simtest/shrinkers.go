@@ -1,0 +1,158 @@
+package simtest
+
+import (
+	"context"
+	"encoding/gob"
+	"runtime"
+	"testing"
+	"time"
+
+	"distsim/faults"
+	"distsim/internal/hunt/remote"
+	"distsim/internal/plan/planfile"
+	"distsim/internal/report/analysis"
+	"distsim/internal/shrink"
+	"distsim/sim/history/ops"
+)
+
+// A failure that is hard to shrink gets further attempts, which workers make. They are not those of the seeds, since the
+// first seed may fail. Each attempt shows that its worker has the test's system, by repeating the failure.
+
+// An attemptTask and an attemptAnswer have their plans as YAML.
+type attemptTask struct {
+	shrink.Attempt
+	Plan []byte
+}
+
+type attemptAnswer struct {
+	shrink.Attempted
+	YAML []byte // nil: the test must make the attempt itself
+}
+
+func init() {
+	gob.Register(attemptTask{})
+	gob.Register(attemptAnswer{})
+}
+
+// shrinkers are the workers of a test's reports.
+type shrinkers struct {
+	pool     *remote.Pool // nil until a report needs them
+	size     int
+	taken    int             // processors, apart from those of the seeds
+	starting context.Context // ends when it is not worth waiting for another worker to start
+}
+
+// startTime is how long a report waits for the set-up of a worker, which may be blocked by that of the test.
+const startTime = 10 * time.Second
+
+// findShrinkers is reduce.Options.Workers.
+func (r *runner) findShrinkers() (int, shrink.Elsewhere) {
+	s := r.workers.shrinkers
+	if s.pool == nil && !r.startShrinkers() {
+		return 0, nil
+	}
+	vocabulary := r.cfg.vocabulary()
+	return s.size, func(ctx context.Context, a shrink.Attempt) (result shrink.Attempted, ok bool) {
+		answer, err := s.ask(ctx, a)
+		if err != nil || answer.YAML == nil {
+			return result, false
+		}
+		result = answer.Attempted
+		result.Plan, err = decodeShared(answer.YAML, vocabulary)
+		result.Plan.Scenario = a.Failing.Scenario
+		return result, err == nil
+	}
+}
+
+// startShrinkers reports whether the test can have them.
+func (r *runner) startShrinkers() bool {
+	w, s := r.workers, r.workers.shrinkers
+	command := remote.Self(r.site.test, r.callOf(r.root))
+	if command == nil || r.whyAlone() != "" {
+		return false
+	}
+	s.size = w.taken // those of the seeds are idle now
+	if s.size == 0 {
+		s.taken = processors.take(runtime.GOMAXPROCS(0))
+		s.size = s.taken
+	}
+	if s.size == 0 {
+		return false
+	}
+	starting, giveUp := context.WithCancel(context.Background())
+	time.AfterFunc(startTime, giveUp)
+	s.pool, s.starting = remote.NewPool(), starting
+	for range s.size {
+		s.pool.Grow(func(ctx context.Context) (*remote.Host, error) {
+			host, err := command.StartCapturing(ctx)
+			if err != nil {
+				giveUp()
+			}
+			return host, err
+		})
+	}
+	return true
+}
+
+// ask returns the zero answer if no worker is at hand.
+func (s *shrinkers) ask(ctx context.Context, a shrink.Attempt) (attemptAnswer, error) {
+	plan, err := encodeShared(a.Failing)
+	if err != nil {
+		return attemptAnswer{}, err
+	}
+	waiting, stop := context.WithCancel(s.starting)
+	defer stop()
+	defer context.AfterFunc(ctx, stop)()
+	host := s.pool.TryBorrow(waiting)
+	if host == nil {
+		return attemptAnswer{}, nil
+	}
+	a.Failing = faults.Plan{}
+	answer, err := host.Do(ctx, attemptTask{a, plan})
+	if err != nil {
+		return attemptAnswer{}, err
+	}
+	s.pool.Return(host)
+	return answer.(attemptAnswer), nil
+}
+
+// stop ends the workers. s may be nil.
+func (s *shrinkers) stop() {
+	if s != nil && s.pool != nil {
+		s.pool.Close()
+		processors.give(s.taken)
+	}
+}
+
+func encodeShared(p faults.Plan) ([]byte, error) {
+	p.Scenario = "attempt" // a file must have one
+	return planfile.Encode(p)
+}
+
+func decodeShared(data []byte, vocabulary ops.Vocabulary) (faults.Plan, error) {
+	return planfile.DecodeFor("the plan of the other process", data, func(string) ops.Vocabulary { return vocabulary })
+}
+
+// makeAttempt is the other side of shrinkers.ask, in the worker. If the test fails or ends itself in a rerun, it leaves
+// the attempt to the test's own process, which can report that.
+func (r *runner) makeAttempt(ctx context.Context, t testing.TB, task attemptTask) (answer attemptAnswer) {
+	r.ballast.allocate()
+	_, unmute, ok := mute(t)
+	if !ok {
+		return answer
+	}
+	defer unmute()
+	var err error
+	if task.Failing, err = decodeShared(task.Plan, r.cfg.vocabulary()); err != nil {
+		return answer
+	}
+	exited := apart(func() {
+		answer.Attempted, ok = analysis.Attempt(r.subject(t), task.Attempt, func() bool { return ctx.Err() != nil || t.Failed() })
+	})
+	if _, err := remote.TakeOutput(); err != nil || exited || !ok || t.Failed() {
+		return attemptAnswer{}
+	}
+	answer.YAML, _ = encodeShared(answer.Plan) // nil after an error
+	answer.Plan = faults.Plan{}
+	return answer
+}
