@@ -82,6 +82,9 @@ type SearchOptions struct {
 	// If it is nil, Width goroutines make them. The result is the same.
 	Workers func() (int, Elsewhere)
 
+	// Overran is told why a worker's guard has ended an attempt that counts. Stop should then end the search. It may be nil.
+	Overran func(why string)
+
 	// KeepClients leaves a drawn workload drawn, and only lowers its quotas. The result may be larger than
 	// with a list, but the code that chooses the operations still runs.
 	KeepClients bool

@@ -33,15 +33,21 @@ func (r *runner) whyAlone() string {
 	case r.hasCleanups():
 		return "the test has called t.Cleanup or t.Setenv, so code runs after the seeds"
 	}
-	calls, ok := ownCalls(r.workers.stack)
-	for _, stack := range creatorsOf(r.root) {
-		more, known := ownCalls(stack)
-		calls, ok = append(calls, more...), ok && known
-	}
+	calls, ok := r.callsOfTest()
 	if !ok {
 		return "a goroutine of the test has called simtest"
 	}
 	return source.Recorder(calls)
+}
+
+// callsOfTest returns the user's frames that have led to simtest. It returns false if some are on another goroutine than their test's.
+func (r *runner) callsOfTest() (calls []source.Call, ok bool) {
+	calls, ok = ownCalls(r.workers.stack)
+	for _, stack := range creatorsOf(r.root) {
+		more, known := ownCalls(stack)
+		calls, ok = append(calls, more...), ok && known
+	}
+	return calls, ok
 }
 
 func isProfiled() bool {

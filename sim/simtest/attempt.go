@@ -91,11 +91,7 @@ func (r *runner) judge(t testing.TB, a attempt) (*Outcome, hunt.Standing, error)
 	onlyCounted := isSeed && hunt.OutOfBudget(o.Result) && !o.Result.Verdict().Broken()
 	if o.Failed() && !onlyCounted {
 		since := overrun.Stopwatch()
-		again := tr.again
-		tr.again = func(first *run.Result, opt run.Options) (*run.Result, error) {
-			defer r.silence(t)()
-			return again(first, opt)
-		}
+		tr.again = r.listening(t, tr.again)
 		record := func() { o = r.chooseFailure(o.recorded(tr), tr, a) }
 		if failed, _ := r.failsTest(t, a, func() bool { return apart(record) }); failed {
 			o.troubled, o.asserted = true, true

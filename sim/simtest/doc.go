@@ -76,9 +76,9 @@
 //	                 build recorded a different trace hash
 //	SIM_BREAK=126    with SIM_PLAN, in a debugger: stop before the step that begins
 //	                 at this trace record
-//	SIM_SHRINK=30s   the CPU time from a failure to its report, in place of the default's fixed
-//	                 work; 0 turns shrinking off. With guests it counts a million trace
-//	                 records per second, 20s by default, and allows at least 60 reruns
+//	SIM_SHRINK=10s   the CPU time from a failure to its report; by default a hard one gets
+//	                 about 2m, and 0 turns shrinking off. With guests it counts a million
+//	                 trace records per second, 20s by default, and allows at least 60 reruns
 //	SIM_KEEP_GOING=1 go on after a failure, as with Config.KeepGoing; 0 turns that off
 //	SIM_NO_FAULTS=1  run seed 1 without faults
 //	SIM_KNOWN=0      ignore the file of known causes

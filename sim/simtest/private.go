@@ -383,38 +383,17 @@ func ancestry(t testing.TB) iter.Seq2[string, bool] {
 
 // A testLog points to the private fields that hold the messages of a test.
 type testLog struct {
-	output *[]byte
-	chatty *unsafe.Pointer // prints them at once, with -v
-	failed *bool
-
-	// As hold has found them.
-	length    int
-	printer   unsafe.Pointer
-	hadFailed bool
+	output           *[]byte
+	chatty           *unsafe.Pointer // prints them at once, with -v
+	failed, finished *bool
 }
 
-// hold lets further messages wait for release.
-func (l *testLog) hold() {
-	l.length, l.printer, l.hadFailed = len(*l.output), *l.chatty, *l.failed
-	*l.chatty = nil
-}
-
-func (l testLog) hasFailedSince() bool { return *l.failed && !l.hadFailed }
-
-// release drops those messages, or keeps them for the end of the test.
-func (l testLog) release(keep bool) {
-	*l.chatty = l.printer
-	if !keep {
-		*l.output = (*l.output)[:min(l.length, len(*l.output))]
-	}
-}
-
-// logsOf returns those of a test and its parents, or nil if another test may be running, since one of them has called t.Parallel.
+// logsOf returns the logs of a test and of its parents. It returns nil if one of them has called t.Parallel.
 func logsOf(t testing.TB) (logs []testLog) {
 	for path := range ancestry(t) {
 		parallel, chatty := privateField[bool](t, path+"isParallel"), privateValue(t, path+"chatty")
-		l := testLog{output: privateField[[]byte](t, path+"output"), failed: privateField[bool](t, path+failedField)}
-		isKnown := parallel != nil && l.output != nil && l.failed != nil && chatty.Kind() == reflect.Pointer
+		l := testLog{output: privateField[[]byte](t, path+"output"), failed: privateField[bool](t, path+failedField), finished: privateField[bool](t, path+"finished")}
+		isKnown := l.output != nil && chatty.Kind() == reflect.Pointer && !slices.Contains([]*bool{parallel, l.failed, l.finished}, nil)
 		if !isKnown || *parallel {
 			return nil
 		}

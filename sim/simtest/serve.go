@@ -35,7 +35,7 @@ func (r *runner) served(t testing.TB) bool {
 		if seeds, ok := task.(seedsTask); ok {
 			return r.runSeeds(t.(*testing.T), seeds)
 		}
-		return r.makeAttempt(ctx, t, task.(attemptTask))
+		return r.shrinkFor(ctx, t, task.(shrinkTask))
 	}
 	s.Decode = func(data []byte) (faults.Plan, error) { return r.decode(t, "plan", data) }
 	s.Subject = reduce.Subject{Sizes: r.cfg.sizes(), Run: func(plan faults.Plan, opt run.Options) (*run.Result, error) { return r.answer(t, plan, opt) }}

@@ -18,27 +18,27 @@ import (
 // A failure that is hard to shrink gets further attempts, which workers make. They are not those of the seeds, since the
 // first seed may fail. Each attempt shows that its worker has the test's system, by repeating the failure.
 
-// An attemptTask and an attemptAnswer have their plans as YAML.
-type attemptTask struct {
+// A shrinkTask and a shrinkAnswer have their plans as YAML.
+type shrinkTask struct {
 	shrink.Attempt
 	Plan []byte
 }
 
-type attemptAnswer struct {
+type shrinkAnswer struct {
 	shrink.Attempted
 	YAML []byte // nil: the test must make the attempt itself
 }
 
 func init() {
-	gob.Register(attemptTask{})
-	gob.Register(attemptAnswer{})
+	gob.Register(shrinkTask{})
+	gob.Register(shrinkAnswer{})
 }
 
 // shrinkers are the workers of a test's reports.
 type shrinkers struct {
-	pool     *remote.Pool // nil until a report needs them
-	size     int
-	taken    int             // processors, apart from those of the seeds
+	pool     *remote.Pool    // nil until a report needs them
+	size     int             // of the pool
+	taken    int             // processors for the current report, apart from those of the seeds
 	starting context.Context // ends when it is not worth waiting for another worker to start
 }
 
@@ -48,11 +48,18 @@ const startTime = 10 * time.Second
 // findShrinkers is reduce.Options.Workers.
 func (r *runner) findShrinkers() (int, shrink.Elsewhere) {
 	s := r.workers.shrinkers
-	if s.pool == nil && !r.startShrinkers() {
+	n := r.workers.taken // those of the seeds are idle now
+	if n == 0 {
+		s.release()
+		s.taken = processors.take(runtime.GOMAXPROCS(0))
+		n = s.taken
+	}
+	if n == 0 || s.pool == nil && !r.startShrinkers(n) {
+		s.release()
 		return 0, nil
 	}
 	vocabulary := r.cfg.vocabulary()
-	return s.size, func(ctx context.Context, a shrink.Attempt) (result shrink.Attempted, ok bool) {
+	return min(n, s.size), func(ctx context.Context, a shrink.Attempt) (result shrink.Attempted, ok bool) {
 		answer, err := s.ask(ctx, a)
 		if err != nil || answer.YAML == nil {
 			return result, false
@@ -65,20 +72,13 @@ func (r *runner) findShrinkers() (int, shrink.Elsewhere) {
 }
 
 // startShrinkers reports whether the test can have them.
-func (r *runner) startShrinkers() bool {
-	w, s := r.workers, r.workers.shrinkers
+func (r *runner) startShrinkers(n int) bool {
+	s := r.workers.shrinkers
 	command := remote.Self(r.site.test, r.callOf(r.root))
 	if command == nil || r.whyAlone() != "" {
 		return false
 	}
-	s.size = w.taken // those of the seeds are idle now
-	if s.size == 0 {
-		s.taken = processors.take(runtime.GOMAXPROCS(0))
-		s.size = s.taken
-	}
-	if s.size == 0 {
-		return false
-	}
+	s.size = n
 	starting, giveUp := context.WithCancel(context.Background())
 	time.AfterFunc(startTime, giveUp)
 	s.pool, s.starting = remote.NewPool(), starting
@@ -95,32 +95,37 @@ func (r *runner) startShrinkers() bool {
 }
 
 // ask returns the zero answer if no worker is at hand.
-func (s *shrinkers) ask(ctx context.Context, a shrink.Attempt) (attemptAnswer, error) {
+func (s *shrinkers) ask(ctx context.Context, a shrink.Attempt) (shrinkAnswer, error) {
 	plan, err := encodeShared(a.Failing)
 	if err != nil {
-		return attemptAnswer{}, err
+		return shrinkAnswer{}, err
 	}
 	waiting, stop := context.WithCancel(s.starting)
 	defer stop()
 	defer context.AfterFunc(ctx, stop)()
 	host := s.pool.TryBorrow(waiting)
 	if host == nil {
-		return attemptAnswer{}, nil
+		return shrinkAnswer{}, nil
 	}
 	a.Failing = faults.Plan{}
-	answer, err := host.Do(ctx, attemptTask{a, plan})
+	answer, err := host.Do(ctx, shrinkTask{a, plan})
 	if err != nil {
-		return attemptAnswer{}, err
+		return shrinkAnswer{}, err
 	}
 	s.pool.Return(host)
-	return answer.(attemptAnswer), nil
+	return answer.(shrinkAnswer), nil
+}
+
+// release lets seeds and other tests have the processors again, after a report.
+func (s *shrinkers) release() {
+	processors.give(s.taken)
+	s.taken = 0
 }
 
 // stop ends the workers. s may be nil.
 func (s *shrinkers) stop() {
 	if s != nil && s.pool != nil {
 		s.pool.Close()
-		processors.give(s.taken)
 	}
 }
 
@@ -133,15 +138,16 @@ func decodeShared(data []byte, vocabulary ops.Vocabulary) (faults.Plan, error) {
 	return planfile.DecodeFor("the plan of the other process", data, func(string) ops.Vocabulary { return vocabulary })
 }
 
-// makeAttempt is the other side of shrinkers.ask, in the worker. If the test fails or ends itself in a rerun, it leaves
+// shrinkFor is the other side of shrinkers.ask, in the worker. If the test fails or ends itself in a rerun, it leaves
 // the attempt to the test's own process, which can report that.
-func (r *runner) makeAttempt(ctx context.Context, t testing.TB, task attemptTask) (answer attemptAnswer) {
+func (r *runner) shrinkFor(ctx context.Context, t testing.TB, task shrinkTask) (answer shrinkAnswer) {
 	r.ballast.allocate()
 	_, unmute, ok := mute(t)
 	if !ok {
 		return answer
 	}
 	defer unmute()
+	r.silencer.prints = true // if a rerun ends this process, the test makes the attempt itself
 	var err error
 	if task.Failing, err = decodeShared(task.Plan, r.cfg.vocabulary()); err != nil {
 		return answer
@@ -150,7 +156,7 @@ func (r *runner) makeAttempt(ctx context.Context, t testing.TB, task attemptTask
 		answer.Attempted, ok = analysis.Attempt(r.subject(t), task.Attempt, func() bool { return ctx.Err() != nil || t.Failed() })
 	})
 	if _, err := remote.TakeOutput(); err != nil || exited || !ok || t.Failed() {
-		return attemptAnswer{}
+		return shrinkAnswer{}
 	}
 	answer.YAML, _ = encodeShared(answer.Plan) // nil after an error
 	answer.Plan = faults.Plan{}

@@ -84,6 +84,12 @@ func (r *runner) analyze(t testing.TB, o *Outcome, file string, budget time.Dura
 	if shrinks && !o.hangsForGood() && !shrunk.Name.MatchString(file) {
 		r.sayAtOnce(t, o, file)
 	}
+	if shrinks {
+		defer r.keepLastOutput(file)()
+	}
+	if w := r.workers; w != nil && w.shrinkers != nil && !r.cfg.Parallel {
+		defer w.shrinkers.release()
+	}
 	apart(func() {
 		o.modified = run.ModifiedMessage(o.Result, func(opt run.Options) (*run.Result, error) { return r.candidate(t, o.Plan, opt) })
 		if shrinks {
@@ -153,7 +159,7 @@ func (r *runner) steps(t testing.TB, o *Outcome, budget time.Duration, isShrunk 
 	progress := newShrinkProgress(t.Name(), len(o.Plan.Faults), time.Now)
 	search := reduce.Options{Width: 1, Better: progress.better, AnyAnomaly: r.acceptsAnyAnomaly(o), Stop: func() bool {
 		if line := progress.line(); line != "" {
-			fmt.Print(printable("%s", line))
+			r.silencer.say(printable("%s", line))
 		}
 		return t.Failed() != failedBefore
 	}}
@@ -288,7 +294,7 @@ func (r *runner) builder(t testing.TB) func(w *sim.World) {
 	return func(w *sim.World) { r.build(t, w) }
 }
 
-// candidate runs a plan that may fail in the same way. What the code under test prints has been seen in the first run.
+// candidate runs a plan that may fail in the same way.
 func (r *runner) candidate(t testing.TB, plan faults.Plan, opt run.Options) (*run.Result, error) {
 	if opt.Break == nil {
 		defer r.silence(t)()

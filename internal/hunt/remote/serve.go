@@ -43,7 +43,7 @@ type Server struct {
 	Copy        *Command          // see hello
 
 	// Task answers [Host.Do] of another process of the same binary. Both its types must be registered with package gob.
-	// The context ends when nobody needs the answer any more.
+	// The context ends when the other side cancels the task, or hangs up.
 	Task func(ctx context.Context, task any) (answer any)
 
 	hasWorked atomic.Bool // it has got a task

@@ -112,7 +112,10 @@ func (a *analyzer) search(o reduce.Options, stop Stop) (found shrink.Found, why 
 		parts = laterSteps
 	}
 	g, own := budget.guard(failed, parts), o.Stop
-	o.Workers = watched(o.Workers, a.o.Cause, g)
+	o.Workers = withCause(o.Workers, a.o.Cause)
+	if g.watch != nil {
+		o.Overran = g.watch.End
+	}
 	o.Budget, o.Effort, o.Enough = budget.Search, budget.Effort, budget.Time.after(budget.Time.share(forPolishing))
 	o.Stop = g.stop(func() bool { return own != nil && own() || stop.now() })
 	s = searched(g.subject(s))

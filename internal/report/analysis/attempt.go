@@ -10,8 +10,7 @@ import (
 	"distsim/internal/shrink/reduce"
 )
 
-// Attempt makes one for a search in another process, with the subject that [Run] would make of this one.
-// It returns false if that subject does not repeat the failure.
+// Attempt is [reduce.MakeAttempt] in a worker. It prepares the subject as [Run] does in the process that has asked.
 func Attempt(s reduce.Subject, a shrink.Attempt, stop func() bool) (shrink.Attempted, bool) {
 	if a.Cause != "" {
 		failed, err := s.Run(a.Failing.Clone(), run.Options{})
@@ -26,8 +25,8 @@ func Attempt(s reduce.Subject, a shrink.Attempt, stop func() bool) (shrink.Attem
 	return result, ok
 }
 
-// watched tells the workers which cause to keep, and ends a search when the guard of one has ended an attempt.
-func watched(find func() (int, shrink.Elsewhere), cause string, g guard) func() (int, shrink.Elsewhere) {
+// withCause tells the workers which cause to keep.
+func withCause(find func() (int, shrink.Elsewhere), cause string) func() (int, shrink.Elsewhere) {
 	if find == nil {
 		return nil
 	}
@@ -35,11 +34,7 @@ func watched(find func() (int, shrink.Elsewhere), cause string, g guard) func() 
 		workers, elsewhere := find()
 		return workers, func(ctx context.Context, a shrink.Attempt) (shrink.Attempted, bool) {
 			a.Cause = cause
-			result, ok := elsewhere(ctx, a)
-			if g.watch != nil {
-				g.watch.End(result.Overrun)
-			}
-			return result, ok
+			return elsewhere(ctx, a)
 		}
 	}
 }

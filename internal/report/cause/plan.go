@@ -81,6 +81,9 @@ func Unpinned(plan faults.Plan) (_ faults.Plan, exists bool) {
 	}
 	p := *e.Unpinned
 	p.Scenario = plan.Scenario
-	p.Expect = &faults.Expect{Verdict: e.Verdict, Properties: e.Properties, Near: e.Near, Futures: e.Futures, Seeds: e.Seeds, Tested: e.Tested, Idle: e.Idle, Causes: e.Causes}
+	p.Expect = &faults.Expect{Verdict: e.Verdict, Properties: e.Properties, Near: e.Near, Futures: e.Futures, Seeds: e.Seeds, Tested: e.Tested, Causes: e.Causes}
+	if !e.Edited { // an edit may have changed the numbers of the faults
+		p.Expect.Idle = e.Idle
+	}
 	return p, true
 }

@@ -20,7 +20,7 @@ type ahead struct {
 	running sync.WaitGroup
 }
 
-// An earlyRun is that of one plan of a sample.
+// An earlyRun is a run that has begun before its sample has asked for it.
 type earlyRun struct {
 	index   int
 	plan    faults.Plan
@@ -54,7 +54,7 @@ func (a *ahead) expect(next, runs int, plan func(int) faults.Plan) {
 	}
 }
 
-// Run is that of the subject.
+// Run replaces the function of the subject. It returns the result of an early run if there is one.
 func (a *ahead) Run(plan faults.Plan, o run.Options) (*run.Result, error) {
 	a.latest = o
 	if len(a.queue) == 0 || !reflect.DeepEqual(a.queue[0].plan, plan) || !reflect.DeepEqual(a.queue[0].options, o) {

@@ -58,7 +58,7 @@ type Options struct {
 	Stop func() bool     // asked between runs; nil: never
 	Ran  func(n, of int) // called after each with the runs so far, and about how many there will be; may be nil
 
-	// Width is how many runs Check may make at once; 0: one. The result is the same.
+	// Width is how many processors Check uses, with up to two runs for each; 0: one. The result is the same.
 	Width int
 }
 

@@ -18,22 +18,20 @@ func MeasureIdle(s reduce.Subject, p faults.Plan, r *run.Result) (parts []string
 		}
 	}
 	for _, u := range r.Unapplied {
-		parts = append(parts, u.Part())
+		isStall := u.Key == "faults" && r.Plan.Faults[u.Index].Fault.Kind() == "stall" // it is listed for any idle line, and may act at others
+		if !isStall {
+			parts = append(parts, u.Part())
+		}
 	}
 	return parts
 }
 
 // newlyIdle describes the parts of a plan that have no effect on its run, unless they had none with the bug either. e may be nil.
 func newlyIdle(r *run.Result, e *faults.Expect) []string {
-	var before []string
-	if e != nil && !e.Edited { // an edit may have changed their numbers
-		before = slices.Clone(e.Idle)
-	}
 	list := []string{}
 	for _, u := range r.Unapplied {
-		if i := slices.Index(before, u.Part()); i >= 0 { // a stall is listed once for each idle line
-			before = slices.Delete(before, i, i+1)
-		} else {
+		wasIdle := e != nil && !e.Edited && slices.Contains(e.Idle, u.Part()) // an edit may have changed the numbers
+		if !wasIdle {
 			list = append(list, u.String())
 		}
 	}

@@ -58,7 +58,7 @@ type attempts struct {
 
 // A job is an attempt on another goroutine.
 type job struct {
-	shrink.Attempt
+	inputs
 	cancel context.CancelFunc
 	isOver bool // attempts.finished has delivered it
 
@@ -87,18 +87,22 @@ func (a *attempts) findWorkers() {
 	a.finished = make(chan *job, a.workers)
 }
 
-// run makes attempts until the best failure has few faults, or Options.Effort is spent.
-func (a *attempts) run() {
+// run makes attempts until the best failure has few faults, or Options.Effort is spent. It returns false if it ends before that.
+func (a *attempts) run() bool {
 	m := a.m
 	for number, work := uint64(1), uint64(0); work < m.o.Effort && hasManyFaults(&a.best.Found); number++ {
 		result, ok := a.await(number)
 		if !ok {
-			break
+			return false
 		}
 		work += result.Work
 		m.runs += result.Runs
 		a.enter(result)
+		if result.Overrun != "" && m.o.Overran != nil {
+			m.o.Overran(result.Overrun)
+		}
 	}
+	return true
 }
 
 func hasManyFaults(f *shrink.Found) bool { return f.Size().Faults > ReadableFaults }
@@ -123,14 +127,25 @@ func (a *attempts) enter(result shrink.Attempted) {
 	}
 }
 
-func (a *attempts) describe(number uint64) shrink.Attempt {
-	m, from := a.m, a.first
+// inputs are the parts of an attempt that can change during a search.
+type inputs struct {
+	from    *failure
+	rule    quotaRule
+	patient bool
+}
+
+func (a *attempts) inputsOf(number uint64) inputs {
 	if number%2 == 0 {
-		from = a.best
+		return inputs{a.best, a.m.rule, a.m.patient}
 	}
+	return inputs{a.first, a.m.rule, a.m.patient}
+}
+
+func (a *attempts) describe(number uint64) shrink.Attempt {
+	m, in := a.m, a.inputsOf(number)
 	return shrink.Attempt{
-		Failing: from.Plan, Hash: from.run.Hash, Property: m.property, Number: number, Budget: m.o.Budget,
-		QuotaRule: int(m.rule), Faultless: m.faultless, Patient: m.patient, AnyAnomaly: a.anyAnomaly,
+		Failing: in.from.Plan, Hash: in.from.run.Hash, Property: m.property, Number: number, Budget: m.o.Budget,
+		QuotaRule: int(in.rule), Faultless: m.faultless, Patient: in.patient, AnyAnomaly: a.anyAnomaly,
 	}
 }
 
@@ -173,25 +188,19 @@ func (a *attempts) prepare() {
 // launch starts the attempts from some number on, until so many are running. It replaces those that a result has outdated.
 func (a *attempts) launch(next uint64, most int) {
 	for number := next; number < next+2*uint64(most); number++ {
-		attempt := a.describe(number)
-		if j := a.jobs[number]; j != nil && !j.makes(attempt) {
+		if j := a.jobs[number]; j != nil && j.inputs != a.inputsOf(number) {
 			j.cancel()
 			delete(a.jobs, number)
 		}
 		if a.jobs[number] == nil && a.running < most {
-			a.jobs[number] = a.spawn(attempt)
+			a.jobs[number] = a.spawn(number)
 		}
 	}
 }
 
-// makes compares the fields that can change during a search.
-func (j *job) makes(a shrink.Attempt) bool {
-	return j.Hash == a.Hash && j.QuotaRule == a.QuotaRule && j.Patient == a.Patient
-}
-
-func (a *attempts) spawn(attempt shrink.Attempt) *job {
+func (a *attempts) spawn(number uint64) *job {
 	ctx, cancel := context.WithCancel(context.Background())
-	j := &job{Attempt: attempt, cancel: cancel}
+	j, attempt := &job{inputs: a.inputsOf(number), cancel: cancel}, a.describe(number)
 	a.running++
 	go func() {
 		defer func() { a.finished <- j }() // also if the code of a test ends the goroutine

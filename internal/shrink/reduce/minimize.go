@@ -42,7 +42,7 @@ func Minimize(s Subject, failing *run.Result, property string, count FaultCount,
 	if !m.converged {
 		first = m.begin(first)
 		m.rule = m.quotaRule(first.run)
-		m.grow(first)
+		m.seekPlain(first)
 	}
 	if m.alike != anomaly {
 		first = m.best
@@ -63,7 +63,7 @@ func Minimize(s Subject, failing *run.Result, property string, count FaultCount,
 	}
 	f.Stopped, f.Another = m.stopped(), m.alike != anomaly
 	f.CutShort = f.Stopped || m.starved || !m.converged && (f.Steps > 2*short || f.Steps == stepsBefore)
-	if m.attempted && !f.Stopped { // no fault is left untested, or all the work has not been enough
+	if m.attempted && !f.Stopped { // more work is worth it only if the report cannot test all faults
 		f.CutShort, f.Budget = m.shownFaults(m.best) > testable, o.Budget+o.Effort
 	}
 	return f, nil
@@ -76,8 +76,8 @@ func (m *minimizer) preferFewFaults() {
 	}
 }
 
-// grow looks for a plain plan. Further attempts follow at once, unless the search of schedules is more promising.
-func (m *minimizer) grow(first *failure) {
+// seekPlain looks for a plain plan. Further attempts follow at once, unless the search of schedules is more promising.
+func (m *minimizer) seekPlain(first *failure) {
 	if first.isPinned() {
 		m.simplify(first, nil)
 		return
@@ -99,8 +99,8 @@ func (m *minimizer) mayAttempt() bool {
 func (m *minimizer) attempt(a *attempts) {
 	defer a.cancel()
 	a.best = m.fewFaults
-	a.run()
-	m.fewFaults, m.attempted = a.best, true
+	m.attempted = a.run()
+	m.fewFaults = a.best
 	if IsPlain(a.best.Plan) && !m.o.FewestSteps {
 		m.converged = true
 		m.keep(a.best)
@@ -172,20 +172,19 @@ func (m *minimizer) begin(first *failure) *failure {
 	if bare == nil {
 		return first
 	}
-	isSpecific := finding.Verdict == checker.Violated // unlike a stall, which a client that ends early can cause in correct code too
-	m.faultless = m.faultless || isSpecific || expectsAllWork(first.run, finding)
+	m.faultless = m.faultless || expectsAllWork(first.run, finding) || isOfOneStep(first.run, finding)
 	m.keep(bare)
 	return bare
 }
 
 // simplify looks for a plain plan. One of those ends the search, and so do faults that no model covers.
-func (m *minimizer) simplify(first *failure, struggles func()) {
+func (m *minimizer) simplify(first *failure, whileSlow func()) {
 	from := first.run
 	if earlier := m.unpinned(first); earlier != nil {
 		from = earlier
 	}
 	x := newSimplifier(m, from)
-	x.struggles = struggles
+	x.whileSlow = whileSlow
 	small, err := x.simplify()
 	if err != nil {
 		return
@@ -200,7 +199,7 @@ func (m *minimizer) simplify(first *failure, struggles func()) {
 	}
 	if m.fewFaults == nil && (m.rule != rule || !m.patient) {
 		m.patient = m.patient || m.rule == rule // in that plan the work was only late
-		m.simplify(first, struggles)
+		m.simplify(first, whileSlow)
 		return
 	}
 	m.scripted = first.run.OutsideModel != nil || first.run.Bounds.Script && len(first.Plan.Faults) > 0

@@ -36,6 +36,7 @@ func simplicity(f *shrink.Found) []uint64 {
 
 func simpler(a, b *shrink.Found) bool { return slices.Compare(simplicity(a), simplicity(b)) < 0 }
 
+// hasFewerFaults is also true if only a is plain.
 func hasFewerFaults(a, b *shrink.Found) bool {
 	return slices.Compare(simplicity(a)[:2], simplicity(b)[:2]) < 0
 }
@@ -58,7 +59,7 @@ type simplifier struct {
 	seed, draws uint64 // that growers have used
 
 	isFurther bool   // it makes an attempt, after the first search of a failure
-	struggles func() // is called now and then while growing is slow and many faults are left; may be nil
+	whileSlow func() // is called now and then while growing is slow and many faults are left; may be nil
 }
 
 // leastCost is what a run counts for at least, in records: its world must be built, even if its plan does not fit.
@@ -171,8 +172,8 @@ func (x *simplifier) search() {
 	}
 	var g *grower
 	for over := x.until(x.growth()); !IsPlain(x.best.Plan) && !x.whole.bounds.Script && !over(); {
-		if x.struggles != nil && x.spent > 2*usualUnit && hasManyFaults(&x.best) {
-			x.struggles()
+		if x.whileSlow != nil && x.spent > 2*usualUnit && hasManyFaults(&x.best) {
+			x.whileSlow()
 		}
 		if g == nil {
 			g = newGrower(x)

@@ -24,6 +24,11 @@ func expectsAllWork(r *run.Result, f *run.Finding) bool {
 	return f.Property == "check" || f.Property == run.RestProperty || f.Verdict == checker.Stalled && !r.Takes().Workloads
 }
 
+// isOfOneStep reports whether a finding is that of an invariant, which judges a step and not the work that was done.
+func isOfOneStep(r *run.Result, f *run.Finding) bool {
+	return f.Verdict == checker.Violated && f.Seq != 0 && len(f.Ops) == 0 && !auditFails(r, f)
+}
+
 // mustFinish reports whether a client may have no quota. One would end a test command in the middle. And an audit, a check
 // of guests, or any program beside a native client may expect all that the client is written to do, such as a release.
 func mustFinish(r *run.Result, f *run.Finding, id sim.NodeID) bool {

@@ -57,7 +57,7 @@ type call struct {
 // A result is all that a user sees of a call, and what its processes have noted.
 type result struct {
 	output string
-	plans  map[string]string // by the name of the file
+	plans  map[string]string // and logs, by the name of the file
 	notes  map[string][]int  // the process of each
 }
 
@@ -105,14 +105,15 @@ func (f fixture) run(t *testing.T, c call, cores int, meets bool) result {
 	}
 	r := result{output: ofTheMachine.ReplaceAllString(string(out), ""), plans: map[string]string{}, notes: notes()}
 	plans, _ := fs.Glob(os.DirFS(written), "sim/*/*.yaml")
-	for _, name := range plans {
+	logs, _ := fs.Glob(os.DirFS(written), "sim/*/*.log")
+	for _, name := range slices.Concat(plans, logs) {
 		text, err := os.ReadFile(filepath.Join(written, name))
 		if err != nil {
 			t.Fatal(err)
 		}
 		r.plans[name] = string(text)
 	}
-	for _, pid := range r.notes["worker"] {
+	for _, pid := range slices.Concat(r.notes["worker"], r.notes["shrinker"]) {
 		if syscall.Kill(pid, 0) == nil {
 			t.Fatalf("the worker %d has outlived its test", pid)
 		}
@@ -154,6 +155,7 @@ func TestWorkers(t *testing.T) {
 	f := compile(t, "hunts").elsewhere(t)
 	t.Run("change no result", f.changeNoResult)
 	t.Run("shrink to the same plan", f.shrinkAlike)
+	t.Run("lose no message of a rerun", f.loseNoMessage)
 	t.Run("leave a recorder alone", f.leaveRecordersAlone)
 	t.Run("end with TestMain", f.endWithTestMain)
 	t.Run("die with the test", f.dieWithTheTest)
@@ -205,6 +207,25 @@ func (f fixture) shrinkAlike(t *testing.T) {
 	}
 	c.env = append(c.env, "DIFFERS=1")
 	f.run(t, c, 2, false).mustEqual(t, alone)
+}
+
+func (f fixture) loseNoMessage(t *testing.T) {
+	for _, c := range []struct{ env, flag, want string }{
+		{"END=error", "-test.v=false", "last words"},
+		{"END=error", "-test.v", "last words"},
+		{"END=skip", "-test.v", "last words"},
+		{"END=exit", "-test.v=false", "last words"},
+		{"END=exit PRINTS=1", "-test.v=false", "seed-20-rerun.log"},
+	} {
+		r := f.run(t, call{test: "TestEndsInARerun", args: []string{c.flag}, env: strings.Fields("SIM_SEED=20 " + c.env)}, 1, false)
+		if !strings.Contains(r.output, c.want) || (c.want != "last words") != strings.Contains(r.plans["sim/TestEndsInARerun/seed-20-rerun.log"], "last words") {
+			t.Errorf("%s %s: want %q, and the last words in the file if it is named; got the files %v and\n%s", c.env, c.flag, c.want, slices.Collect(maps.Keys(r.plans)), r.output)
+		}
+	}
+	r := f.run(t, call{test: "TestOnTwoGoroutines", env: []string{"SIM_SEED=20", "SIM_SHRINK=0"}}, 2, false)
+	if strings.Count(r.output, "FAIL (see above)") != 2 {
+		t.Errorf("want both reports, got:\n%s", r.output)
+	}
 }
 
 func (f fixture) leaveRecordersAlone(t *testing.T) {

@@ -71,6 +71,28 @@ func TestIsHardToShrink(t *testing.T) {
 	})
 }
 
+// Shrinking tries other seeds, and this test ends in one of those.
+func TestEndsInARerun(t *testing.T) {
+	simtest.Run(t, raft("local", 300), func(t *testing.T, w *sim.World) {
+		if os.Getenv("PRINTS") != "" {
+			log.Print("a world is built")
+		}
+		if w.Seed() == 21 {
+			map[string]func(...any){"error": t.Error, "skip": t.Skip, "exit": log.Fatal}[os.Getenv("END")]("last words")
+		}
+	})
+}
+
+func TestOnTwoGoroutines(t *testing.T) {
+	var wg sync.WaitGroup
+	for _, name := range []string{"a", "b"} {
+		wg.Go(func() {
+			t.Run(name, func(t *testing.T) { run(t, raft("local", 300), func(*sim.World) { log.Print("a world is built") }) })
+		})
+	}
+	wg.Wait()
+}
+
 func TestSecondHunt(t *testing.T) {
 	build := notes.Seeds(2)
 	simtest.Run(t, raft("index", 3), nil)
@@ -194,7 +216,7 @@ func TestNeverEnds(t *testing.T) {
 func TestStandard(t *testing.T) {
 	cfg := simtest.Standard().Without("crash")
 	cfg.Seeds, cfg.Judge = 600, simtest.Linearizable(spec.Register(0))
-	build := notes.Seeds(8)
+	build := notes.Seeds(4) // one worker gets that many, however slow the seeds are
 	run(t, cfg, func(w *sim.World) {
 		build(w)
 		w.AddServer(func() sim.Node { return new(register) })
