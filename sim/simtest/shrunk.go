@@ -14,6 +14,7 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/delve"
+	"distsim/internal/evidence"
 	"distsim/internal/explain/account"
 	"distsim/internal/explain/counterfactual"
 	"distsim/internal/explain/outline"
@@ -106,7 +107,8 @@ func (r *runner) sayAtOnce(t testing.TB, o *Outcome, file string) {
 // mayRerun reports whether further runs can say more about a failure.
 func (o *Outcome) mayRerun() bool {
 	f := o.Findings[0]
-	return f.Verdict.Broken() && f.Property != run.DeterministicProperty && f.Property != testProperty && !o.asserted && !o.tooLong() && !o.endsInStorm()
+	isStorm := f.Property == evidence.StormProperty && o.endsInStorm() // the runs of an earlier violation can end before it
+	return f.Verdict.Broken() && f.Property != run.DeterministicProperty && f.Property != testProperty && !o.asserted && !o.tooLong() && !isStorm
 }
 
 // listSteps adds the outline and the account of a replayed failure to its outcome.

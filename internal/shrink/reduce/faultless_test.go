@@ -10,7 +10,6 @@ import (
 	"distsim/internal/run"
 	"distsim/internal/shrink/reduce"
 	"distsim/sim"
-	"distsim/sim/history"
 )
 
 // echo answers each number with itself, or with one less if it is faulty.
@@ -41,8 +40,8 @@ func counting(faulty bool, setUp func(*run.Setup)) *run.System {
 
 func TestAJudgeThatExpectsAllWorkKeepsTheOperations(t *testing.T) {
 	judged := func(s *run.Setup) {
-		s.Judge = func(h []history.Op) ([]checker.Result, error) {
-			if len(h) > 0 && h[len(h)-1].Output == 5 {
+		s.Judge = func() ([]checker.Result, error) {
+			if h := s.World.History(); len(h) > 0 && h[len(h)-1].Output == 5 {
 				return []checker.Result{{Property: "total", Verdict: checker.Holds}}, nil
 			}
 			return []checker.Result{{Property: "total", Verdict: checker.Violated, Detail: "the total is not five"}}, nil

@@ -69,6 +69,11 @@ func Minimize(s Subject, failing *run.Result, property string, count FaultCount,
 	return f, nil
 }
 
+// isFinal reports whether no pinned schedule would be preferred to a failure, which may be nil.
+func (m *minimizer) isFinal(f *failure) bool {
+	return f != nil && !m.o.FewestSteps && (IsPlain(f.Plan) || f.Size().Faults == 0)
+}
+
 // preferFewFaults makes the failure that pins no schedule the result, if it shows fewer faults.
 func (m *minimizer) preferFewFaults() {
 	if few := m.fewFaults; few != nil && few != m.best && !m.o.FewestSteps && (few.Size().Faults == 0 || m.shownFaults(few) < m.shownFaults(m.best)) {
@@ -101,7 +106,7 @@ func (m *minimizer) attempt(a *attempts) {
 	a.best = m.fewFaults
 	m.attempted = a.run()
 	m.fewFaults = a.best
-	if IsPlain(a.best.Plan) && !m.o.FewestSteps {
+	if m.isFinal(a.best) {
 		m.converged = true
 		m.keep(a.best)
 	}
@@ -203,7 +208,7 @@ func (m *minimizer) simplify(first *failure, whileSlow func()) {
 		return
 	}
 	m.scripted = first.run.OutsideModel != nil || first.run.Bounds.Script && len(first.Plan.Faults) > 0
-	m.converged = m.scripted || m.fewFaults != nil && IsPlain(m.fewFaults.Plan) && !m.o.FewestSteps
+	m.converged = m.scripted || m.isFinal(m.fewFaults)
 	if m.fewFaults != nil && (m.converged || m.alike != anomaly) {
 		m.keep(m.fewFaults)
 	}
