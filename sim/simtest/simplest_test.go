@@ -1,9 +1,12 @@
 package simtest
 
 import (
+	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"distsim/checker"
 	"distsim/internal/dev/testlevel"
@@ -88,4 +91,57 @@ func TestATestReportsMessagesThatMultiply(t *testing.T) {
 	if lines := strings.Count(output, "\n"); lines > 80 {
 		t.Errorf("the report has %d lines:\n%s", lines, output)
 	}
+}
+
+func TestAViolationBeforeAStormIsShrunk(t *testing.T) {
+	testlevel.Costly(t)
+	s := systems["echoing"]
+	o := Try(s.cfg, 1, func(w *sim.World) { s.build(t, w) })
+	if o.mayRerun() {
+		t.Error("a storm is run again")
+	}
+	earlier := o.Findings[0]
+	earlier.Property = "one-leader"
+	o.Findings = slices.Insert(o.Findings, 0, earlier)
+	if !o.mayRerun() {
+		t.Error("a violation is not shrunk, because a storm follows it")
+	}
+}
+
+// A touchy server is offended by the probe of the liveness check.
+type touchy struct{ offended bool }
+
+func (s *touchy) Step(env *sim.Env, _ sim.NodeID, m sim.Message) {
+	if probes, ok := m.(bool); ok {
+		s.offended = s.offended || probes
+		env.Reply(env.ReplyTo(), true)
+	}
+}
+
+func init() {
+	call := func(p *sim.Proc, probes bool) {
+		op := p.Invoke(p.NextOp(), probes)
+		if _, ok := sim.Call[bool](p, sim.Server(1), probes, time.Second); ok {
+			op.OK(true)
+		}
+	}
+	cfg := Config{Seeds: 1, Chaos: time.Second, Live: &Live{Servers: 1, Bound: time.Second, Probe: func(p *sim.Proc) { call(p, true) }}}
+	systems["offended by the probe"] = system{cfg: cfg, build: func(_ *testing.T, w *sim.World) {
+		w.AddServer(func() sim.Node { return &touchy{} })
+		w.AddClient(sim.Go(func(p *sim.Proc) {
+			for range 20 {
+				call(p, false)
+			}
+		}))
+		w.AddInvariant(sim.Assert("calm", func(w *sim.World, id sim.NodeID) error {
+			if s, ok := w.Node(id).(*touchy); ok && s.offended {
+				return errors.New("the server is offended")
+			}
+			return nil
+		}))
+	}}
+}
+
+func TestAnInvariantThatFailsAfterTheFaultPhaseNeedsNoOperations(t *testing.T) {
+	newModule(t).fails(t, "offended by the probe", "SIM_SHRINK=100ms", "no faults, 1 operation)")
 }
