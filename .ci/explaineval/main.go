@@ -56,7 +56,7 @@ func main() {
 	flag.StringVar(&o.bugs, "bugs", "", "only these bugs, by name or number, such as 5,32,TagReused")
 	flag.IntVar(&o.seeds, "seeds", 3, "hunts of each bug")
 	flag.IntVar(&o.jobs, "j", runtime.GOMAXPROCS(0), "parallel workers")
-	flag.BoolVar(&o.explain, "explain", true, "also compute the rest of the explanation, for the column printed")
+	flag.BoolVar(&o.explain, "explain", true, "also compute the rest of the explanation, for the columns printed and faults")
 	flag.BoolVar(&o.cached, "cached", false, "skip the runs that are not in the cache")
 	flag.BoolVar(&o.verbose, "v", false, "show progress, and write each run's explanations and faulty steps into the cache")
 	flag.Parse()

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"distsim/.ci/explaineval/score"
+	"distsim/internal/shrink/reduce"
 )
 
 const legend = `A cell has one entry for each run. A run with a note counts as a miss.
@@ -16,7 +17,8 @@ faulty/steps  faulty steps, and all steps up to the failure
 last 3        baseline: one of the last three steps of servers is faulty
 random 3      baseline: the chance that one of three random steps is faulty
 place         of the first faulty step among the unusual ones
-printed       a faulty step is among the unusual steps or the other steps of the explanation
+printed       the outline or its hints have a decisive step
+faults        of the shrunk run
 CPU           seconds for the ranking
 `
 
@@ -41,7 +43,8 @@ func (o *options) columns() []column {
 			}},
 	}
 	if o.explain {
-		all = append(all, yesOrNo("printed", func(r *score.Result) bool { return r.Ranking.Printed }))
+		all = append(all, yesOrNo("printed", func(r *score.Result) bool { return r.Ranking.Printed }),
+			column{"faults", func(r *score.Result) string { return fmt.Sprint(r.Ranking.Faults) }, faultTotals})
 	}
 	return append(all, column{"CPU",
 		func(r *score.Result) string { return fmt.Sprintf("%.1f", r.Ranking.CPU.Seconds()) },
@@ -53,6 +56,15 @@ func (o *options) columns() []column {
 			slices.Sort(times)
 			return fmt.Sprintf("median %.1fs, at most %.1fs", times[len(times)/2].Seconds(), times[len(times)-1].Seconds())
 		}})
+}
+
+func faultTotals(runs []*score.Result) string {
+	sum := 0
+	for _, r := range runs {
+		sum += r.Ranking.Faults
+	}
+	isReadable := func(r *score.Result) bool { return r.Steps > 0 && r.Ranking.Faults <= reduce.ReadableFaults }
+	return fmt.Sprintf("%d in all, at most %d in %s", sum, reduce.ReadableFaults, share(runs, isReadable))
 }
 
 func yesOrNo(title string, holds func(*score.Result) bool) column {

@@ -9,6 +9,9 @@
 // one version has. If a step differs only there, a later step is the first with another result. The later
 // step is faulty if patched code may have run in it, and otherwise the earlier one is. So a call that spans
 // many steps yields only the first of its faulty steps.
+//
+// A faulty step is decisive if the failure is gone or comes later when only that step is corrected. If no single step
+// has that effect, all faulty steps are decisive.
 package oracle
 
 import (
@@ -28,7 +31,8 @@ type Step struct {
 	Node   string
 	Server bool
 	Type   string // of the message
-	Faulty bool
+
+	Faulty, Decisive bool
 }
 
 // Subject is one run with the selected bug.
@@ -36,11 +40,14 @@ type Subject struct {
 	Run   func(run.Options) (*run.Result, error)
 	Until uint64 // the record of the failure; later steps are left out
 
+	// IsCured reports whether a run lacks the failure, or has it later. If it is nil, all faulty steps are decisive.
+	IsCured func(*run.Result) bool
+
 	Fields   []string // that only one version has, such as nodes/raft.Node.seen
 	Closures bool     // the patch changes a function literal
 }
 
-// Steps returns the steps of the run, with the faulty ones marked.
+// Steps returns the steps of the run, with the faulty and the decisive ones marked.
 func Steps(s Subject) ([]Step, error) {
 	base, err := s.rerun(&recorder{to: everything}, s.Until)
 	if err != nil {
@@ -62,6 +69,7 @@ func Steps(s Subject) ([]Step, error) {
 		}
 	}
 	o.findDelayed(harmless)
+	o.findDecisive()
 	steps := make([]Step, len(base))
 	for i := range base {
 		steps[i] = base[i].Step
@@ -96,6 +104,25 @@ func (o *oracle) findDelayed(steps []int) {
 	}
 }
 
+// findDecisive corrects each faulty step alone, in a whole run.
+func (o *oracle) findDecisive() {
+	found := false
+	for i := range o.base {
+		if o.base[i].Faulty && o.IsCured != nil && o.err == nil {
+			var r *run.Result
+			r, o.err = o.observe(&recorder{off: []int{i}, base: o.base, to: -1}, 0)
+			o.base[i].Decisive = o.err == nil && o.IsCured(r)
+			found = found || o.base[i].Decisive
+		}
+	}
+	if found {
+		return
+	}
+	for i := range o.base {
+		o.base[i].Decisive = o.base[i].Faulty
+	}
+}
+
 // firstDifference reruns with the bug off in some steps. It returns the first step between from and to,
 // inclusive, that has another result, or -1.
 func (o *oracle) firstDifference(off []int, from, to int) int {
@@ -115,12 +142,18 @@ func (o *oracle) firstDifference(off []int, from, to int) int {
 // rerun runs at least up to a record.
 func (s *Subject) rerun(r *recorder, until uint64) ([]result, error) {
 	const slack = 100 // for log records that only one version writes
+	_, err := s.observe(r, until+slack)
+	return r.results, err
+}
+
+// observe makes a run of at most so many records; 0 is no limit.
+func (s *Subject) observe(r *recorder, most uint64) (*run.Result, error) {
 	r.world, r.fields = sim.New(sim.Config{}), s.Fields
 	r.await()
-	_, err := s.Run(run.Options{World: r.world, Observer: r, MaxRecords: until + slack})
+	result, err := s.Run(run.Options{World: r.world, Observer: r, MaxRecords: most})
 	if r.running { // it panicked
 		r.EndStep(false)
 	}
 	bugswitch.Off = false
-	return r.results, err
+	return result, err
 }

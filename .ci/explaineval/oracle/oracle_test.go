@@ -132,6 +132,26 @@ func TestStepsWithAnotherResultAreFaulty(t *testing.T) {
 	}
 }
 
+func TestDecisiveStepsCureTheRunAlone(t *testing.T) {
+	var node *ticker
+	build := func() sim.Node {
+		node = &ticker{onTick: func(t *ticker, _ *sim.Env) { t.value += pick(t.n%2 == 0, t.n, 0) }}
+		return node
+	}
+	for tolerated, want := range map[int][]uint64{2: {4}, 0: {2, 4}} { // no single step cures the second run
+		steps, err := stepsOf(Subject{IsCured: func(*run.Result) bool { return node.value <= tolerated }}, build)
+		var got []uint64
+		for i, s := range steps {
+			if s.Decisive {
+				got = append(got, uint64(i))
+			}
+		}
+		if err != nil || !slices.Equal(got, want) {
+			t.Errorf("with a sum of at most %d: got the steps %v and the error %v, want %v", tolerated, got, err, want)
+		}
+	}
+}
+
 func TestConstructorBelongsToTheBoot(t *testing.T) {
 	wantFaulty(t, Subject{}, func() sim.Node { return &ticker{value: pick(true, 1, 2), onTick: func(*ticker, *sim.Env) {}} }, 0)
 }

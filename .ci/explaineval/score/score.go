@@ -43,7 +43,8 @@ type Result struct {
 // Ranking scores one explanation.
 type Ranking struct {
 	Place   int  // of the first faulty step among the unusual ones, from 1; 0: none
-	Printed bool // a faulty step is among the unusual steps or those of the explanation
+	Printed bool // the outline or its hints have a decisive step
+	Faults  int  // of the run
 
 	CPU time.Duration
 }
@@ -77,27 +78,32 @@ func (r *Result) Chance() float64 {
 
 // Of scores an explanation of a trace.
 func Of(x *counterfactual.Explanation, trace *sim.Trace, steps []oracle.Step) (r Ranking) {
-	r.Printed = slices.ContainsFunc(x.Steps, func(s counterfactual.Step) bool { return inFaultyStep(trace.At(s.Record), steps) })
+	r.Faults = x.Size.Faults
+	r.Printed = slices.ContainsFunc(x.Steps, func(s counterfactual.Step) bool { return stepOf(trace.At(s.Record), steps).Decisive })
 	if x.Unusual == nil {
 		return r
 	}
-	for i, s := range x.Unusual.Steps {
-		if r.Place == 0 && inFaultyStep(trace.At(s.Record), steps) {
-			r.Place, r.Printed = i+1, true
-		}
+	for _, s := range x.Unusual.Hints {
+		r.Printed = r.Printed || stepOf(trace.At(s.Record), steps).Decisive
 	}
+	r.Place = 1 + slices.IndexFunc(x.Unusual.Steps, func(s counterfactual.UnusualStep) bool { return stepOf(trace.At(s.Record), steps).Faulty })
 	return r
 }
 
-// inFaultyStep reports whether a record belongs to a faulty step. So do a message that the step sent but
-// a sync held back, and a violation that an invariant found right after the step.
-func inFaultyStep(r *sim.Record, steps []oracle.Step) bool {
+// stepOf returns the step to which a record belongs, or the zero Step. A message that a sync has held back belongs to
+// the step that sent it, and a violation to the step after which an invariant found it.
+func stepOf(r *sim.Record, steps []oracle.Step) oracle.Step {
 	if r == nil {
-		return false
+		return oracle.Step{}
 	}
 	seq := r.Seq
 	if r.Kind == sim.KindSend || r.Kind == sim.KindUnsent || r.Kind == sim.KindViolated {
 		seq = r.Cause
 	}
-	return slices.ContainsFunc(steps, func(s oracle.Step) bool { return s.Faulty && s.Record <= seq && seq <= s.Last })
+	for _, s := range steps {
+		if s.Record <= seq && seq <= s.Last {
+			return s
+		}
+	}
+	return oracle.Step{}
 }

@@ -31,7 +31,7 @@ func TestExplanationsAreScored(t *testing.T) {
 	} {
 		trace.Add(sim.Record{Core: c})
 	}
-	steps := []oracle.Step{{Record: 1, Last: 2, Faulty: true}, {Record: 3, Last: 3}}
+	steps := []oracle.Step{{Record: 1, Last: 2, Faulty: true, Decisive: true}, {Record: 3, Last: 3}}
 	for record, want := range []bool{false, true, true, false, false, true} {
 		x := &counterfactual.Explanation{Steps: []counterfactual.Step{{Record: uint64(record)}}}
 		if got := Of(x, trace, steps); got != (Ranking{Printed: want}) {
@@ -39,7 +39,11 @@ func TestExplanationsAreScored(t *testing.T) {
 		}
 	}
 	unusual := &counterfactual.Unusual{Steps: []counterfactual.UnusualStep{{Record: 3}, {Record: 1}}}
-	if got, want := Of(&counterfactual.Explanation{Unusual: unusual}, trace, steps), (Ranking{Place: 2, Printed: true}); got != want {
+	if got, want := Of(&counterfactual.Explanation{Unusual: unusual}, trace, steps), (Ranking{Place: 2}); got != want {
 		t.Errorf("the second unusual step is faulty: got %+v, want %+v", got, want)
+	}
+	unusual.Hints = unusual.Steps
+	if got := Of(&counterfactual.Explanation{Unusual: unusual}, trace, steps); !got.Printed {
+		t.Errorf("the second hint is decisive: got %+v", got)
 	}
 }

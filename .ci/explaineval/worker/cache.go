@@ -55,9 +55,14 @@ func (w *worker) counterexample() (*counterexample, error) {
 	if c.Hash == small.Hash {
 		return c, nil
 	}
-	seen, _ := reduce.NewJudge(w.subject, small, c.Property).Seen(small)
+	judge := reduce.NewJudge(w.subject, small, c.Property)
+	seen, _ := judge.Seen(small)
+	isCured := func(r *run.Result) bool {
+		again, fails := judge.Seen(r)
+		return !fails || again.At > seen.At
+	}
 	c.Hash = small.Hash
-	c.Steps, err = oracle.Steps(oracle.Subject{Until: seen.Records, Fields: w.Fields, Closures: w.Closures,
+	c.Steps, err = oracle.Steps(oracle.Subject{Until: seen.Records, IsCured: isCured, Fields: w.Fields, Closures: w.Closures,
 		Run: func(o run.Options) (*run.Result, error) { return w.subject.Run(c.plan, o) }})
 	if err != nil {
 		return nil, err

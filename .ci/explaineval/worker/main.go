@@ -51,8 +51,9 @@ func serve() error {
 		if w.scenario, ok = scenarios.Find(scenarios.All(), w.Scenario); !ok {
 			return fmt.Errorf("there is no scenario or fixture %s", w.Scenario)
 		}
-		w.subject, w.options = w.scenario.Subject(), analysis.Options{Shrink: analysis.FewFaults}
+		w.subject = w.scenario.Subject()
 	}
+	w.options.Budget.Effort = reduce.DefaultEffort
 	usual := debug.SetGCPercent(400) // as simctl does while it shrinks
 	c, err := w.counterexample()
 	if err != nil {
@@ -83,7 +84,7 @@ func (w *worker) score(c *counterexample) (r score.Result, err error) {
 	fmt.Fprintf(&w.log, "\n=== %s; patched: %v\n%d of %d steps are faulty:\n", c.Property, w.Funcs, r.Faulty, r.Steps)
 	for _, s := range c.Steps {
 		if s.Faulty {
-			fmt.Fprintf(&w.log, "  record %d  %v  %s  %s\n", s.Record, time.Duration(s.At), s.Node, s.Type)
+			fmt.Fprintf(&w.log, "  record %d  %v  %s  %s  decisive: %t\n", s.Record, time.Duration(s.At), s.Node, s.Type, s.Decisive)
 		}
 	}
 	return r, atomicfile.Write(w.Files+".txt", w.log.Bytes(), 0o666)
@@ -97,7 +98,7 @@ func (w *worker) explain(c *counterexample) (*analysis.Failure, error) {
 		return &analysis.Failure{Small: small, Why: &counterfactual.Explanation{}}, err
 	}
 	o := w.options
-	o.Shrink, o.Explain = analysis.AsItIs, true
+	o.Shrink, o.Explain, o.TextOnly = analysis.AsItIs, true, true
 	f, err := analysis.Run(w.subject, small, o)
 	if err != nil {
 		return nil, err
@@ -108,13 +109,14 @@ func (w *worker) explain(c *counterexample) (*analysis.Failure, error) {
 // rank adds a ranking to the explanation, as analysis.Options.Rank does, and scores the result.
 func (w *worker) rank(c *counterexample, f *analysis.Failure) score.Ranking {
 	start := cpuTime()
-	f.Why.Unusual = counterfactual.Rank(w.asInAHunt(), f.Small, w.options.Property, counterfactual.RankOptions{Budget: w.options.Budget.Later})
+	o := counterfactual.RankOptions{Budget: w.options.Budget.Later, Shown: f.Why.Shown(f.Small.Trace)}
+	f.Why.SetUnusual(counterfactual.Rank(w.asInAHunt(), f.Small, w.options.Property, o))
 	spent := cpuTime() - start
 	r := score.Of(f.Why, f.Small.Trace, c.Steps)
 	r.CPU = spent
 	fmt.Fprintf(&w.log, "\n=== place of the first faulty step: %d\n", r.Place)
 	if u := f.Why.Unusual; u != nil {
-		fmt.Fprint(&w.log, u.Text(0), "records:")
+		fmt.Fprint(&w.log, f.Why.Hints(0), u.Text(0), "records:")
 		for _, s := range u.Steps {
 			fmt.Fprint(&w.log, " ", s.Record)
 		}
