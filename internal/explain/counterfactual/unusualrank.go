@@ -16,7 +16,7 @@ import (
 
 // RankOptions bound a ranking.
 type RankOptions struct {
-	Budget uint64      // about as much work as simulating this many trace records; 0: 5 million, or 8 million with guests
+	Budget uint64      // of a later step of an analysis, in trace records; 0: 5 million, or 8 million with guests
 	Stop   func() bool // asked between runs; nil: never
 	Shown  []uint64    // from [Explanation.Shown]; nil: there are no Unusual.Hints
 
@@ -29,6 +29,9 @@ const (
 	packetsRankBudget = 8_000_000
 )
 
+// fieldsShare divides the budget for a ranking by the fields of nodes. More comparisons find no more faulty steps.
+const fieldsShare = 3
+
 // Rank finds the unusual steps of a small run that violates a property, by comparing it with other runs of
 // a system in this process. The run's plan must list its faults, and its records must have been kept. Rank
 // returns nil if it was stopped, or if a run without guests has more records than a fortieth of the budget.
@@ -39,11 +42,12 @@ func Rank(s reduce.Subject, failing *run.Result, property string, o RankOptions)
 	var ranked []rank.Step
 	var ok bool
 	s = s.BriefFor(failing)
-	bounds := rank.Options{Property: property, Budget: cmp.Or(o.Budget, defaultRankBudget), Stop: o.Stop, Shown: o.Shown, Spent: o.Spent}
+	bounds := rank.Options{Property: property, Stop: o.Stop, Shown: o.Shown, Spent: o.Spent}
 	if failing.Evidence().Packets {
 		bounds.Budget = cmp.Or(o.Budget, packetsRankBudget)
 		ranked, ok = rank.Guests(s, failing, bounds)
 	} else {
+		bounds.Budget, bounds.Longest = cmp.Or(o.Budget, defaultRankBudget)/fieldsShare, MostRanked(o.Budget)
 		ranked, ok = rank.Rank(s, failing.Plan, bounds)
 	}
 	if !ok {
@@ -72,7 +76,7 @@ func Rank(s reduce.Subject, failing *run.Result, property string, o RankOptions)
 }
 
 // MostRanked is how many records a run may have up to its violation for [Rank] with a budget; 0 is the default.
-func MostRanked(budget uint64) uint64 { return rank.Longest(cmp.Or(budget, defaultRankBudget)) }
+func MostRanked(budget uint64) uint64 { return cmp.Or(budget, defaultRankBudget) / 40 }
 
 // stepText names the handler of a step by its message, and lists the first changes of the node's fields.
 func stepText(t *sim.Trace, clocks *wallclock.Clocks, r *sim.Record, changes []string) string {

@@ -13,6 +13,7 @@
 //   - needed.go: the reruns that test which faults are needed
 //   - stop.go: the rerun that tests whether it matters that the liveness check stops servers
 //   - faults.go: the rows of faults and of their effects
+//   - crashes.go: the rows of the last messages before crashes
 //   - events.go: the rows of leaders, operations and earlier violations
 //   - states.go, snapshots.go: the rows of changes of state
 //   - guests.go: the rows of the calls and log lines of programs with sockets

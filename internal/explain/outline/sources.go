@@ -26,6 +26,7 @@ var sources = []struct {
 	{forAll, (*builder).addSummary},
 	{forHandlers, (*builder).addOperations},
 	{forAll, (*builder).addLastGrant},
+	{forHandlers, (*builder).addLastSends},
 	{forHandlers, (*builder).addSource},
 	{forAll, (*builder).addEarlierViolations},
 	{forHandlers, (*builder).addStates},

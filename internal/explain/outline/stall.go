@@ -207,6 +207,7 @@ func (b *builder) addLastChange() uint64 {
 }
 
 // addLateReplies tells the first reply after a record that a client was no longer waiting for, if such replies go on.
+// It also tells the last message of that client, which should have ended the wait or begun it.
 func (b *builder) addLateReplies(since uint64) {
 	var late []*sim.Record
 	for seq := since + 1; seq <= b.last; seq++ {
@@ -220,6 +221,20 @@ func (b *builder) addLateReplies(since uint64) {
 	send := b.trace.At(late[0].Cause)
 	text := fmt.Sprintf("%v's %s reaches %v after its call has ended", send.Node, b.message(send), send.Peer)
 	b.add(late[0].Seq, text, english.Count(len(late)-1, "more reply is", "more replies are")+" too late as well", ofEffect)
+	if request := b.lastRequest(send); request != nil {
+		note := fmt.Sprintf("%v's last message before the late reply", send.Peer)
+		b.add(request.Seq, b.gets(request), joined(note, b.changes(request)), ofSummary)
+	}
+}
+
+// lastRequest is the last message that the sender of a reply had got from its receiver, in an earlier step; nil if there is none.
+func (b *builder) lastRequest(reply *sim.Record) *sim.Record {
+	for r := b.trace.At(reply.Cause - 1); r != nil; r = b.trace.At(r.Seq - 1) {
+		if r.Kind == sim.KindDeliver && r.Node == reply.Node && r.Peer == reply.Peer {
+			return r
+		}
+	}
+	return nil
 }
 
 // stateAbout has what the step of a send has changed in its entries for the receiver, such as next[n2] or Progress[2].State.

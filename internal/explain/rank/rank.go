@@ -22,6 +22,7 @@ import (
 type Options struct {
 	Property string      // that the plan violates
 	Budget   uint64      // about as much work as simulating this many trace records
+	Longest  uint64      // the most records that the failing run of handlers may have
 	Stop     func() bool // asked between runs; if it returns true, there is no result
 	Shown    []uint64    // the records of the steps that an outline has; nil: there are no hints
 
@@ -50,15 +51,12 @@ type Count struct{ With, Of int }
 // top is how many steps are reported.
 const top = 3
 
-// Longest is how many records a budget allows the failing run.
-func Longest(budget uint64) uint64 { return budget / 40 }
-
 // Rank returns the most unusual steps of a failing plan's run, the most unusual first, and then the hints. It returns
-// false if it was stopped, or the plan does not fail within a length that the budget allows.
+// false if it was stopped, or the plan does not fail within Options.Longest.
 func Rank(s reduce.Subject, plan faults.Plan, o Options) ([]Step, bool) {
 	plan.Expect = nil
 	e := &evidence{Options: o, subject: s, plan: plan, judge: reduce.NewJudgeOf(s, o.Property), only: o.Property, world: sim.New(sim.Config{}),
-		recorder: steps.NewRecorder(), maxLen: Longest(o.Budget), byKey: map[handlerKey]*table{}, hashes: map[uint64]bool{}}
+		recorder: steps.NewRecorder(), maxLen: o.Longest, byKey: map[handlerKey]*table{}, hashes: map[uint64]bool{}}
 	if !e.describe() {
 		return nil, false
 	}

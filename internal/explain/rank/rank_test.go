@@ -77,7 +77,7 @@ func firstPlan(t *testing.T, failing bool) faults.Plan {
 }
 
 func options() Options {
-	return Options{Property: "check", Budget: 1_000_000, Stop: func() bool { return false }}
+	return Options{Property: "check", Budget: 1_000_000, Longest: 25_000, Stop: func() bool { return false }}
 }
 
 func TestTheStepThatGoesBackIsFirst(t *testing.T) {
@@ -111,11 +111,11 @@ func TestNoResult(t *testing.T) {
 	stopped, small := options(), options()
 	calls := 0
 	stopped.Stop = func() bool { calls++; return calls > 20 }
-	small.Budget = 400
+	small.Longest = 10
 	for name, c := range map[string]struct {
 		failing bool
 		o       Options
-	}{"the plan passes": {false, options()}, "stopped": {true, stopped}, "the run is too long for the budget": {true, small}} {
+	}{"the plan passes": {false, options()}, "stopped": {true, stopped}, "the run is too long": {true, small}} {
 		if ranked, ok := Rank(subject(), firstPlan(t, c.failing), c.o); ok {
 			t.Errorf("%s: got %+v", name, ranked)
 		}
