@@ -17,6 +17,9 @@ type Shortcuts struct {
 	NoTexts        bool          // the records do not have the texts of messages, which take a fifth of the time
 	Hang           time.Duration // if positive, it bounds the CPU time of a step of any guest
 
+	// Early marks a run that is made beside others, before it is certain to be needed. A subject may refuse it with an error.
+	Early bool
+
 	AllHealthy bool // the liveness check stops no server
 
 	Uncached bool // the run does not even take the shortcut of all others, which is the cache of boots

@@ -33,8 +33,10 @@ func (s *searcher) foresee(plans []faults.Plan, limit uint64) {
 	if len(next) < 2 {
 		return
 	}
-	for i, a := range s.Together(next, Ask{Quick: s.quick, Records: limit}) {
-		s.ahead[aheadKey(next[i], limit)] = a
+	for i, a := range s.Together(next, Ask{Quick: s.quick, Records: limit, Early: true}) {
+		if a.Seen.Took > 0 {
+			s.ahead[aheadKey(next[i], limit)] = a
+		}
 	}
 }
 

@@ -43,6 +43,7 @@ type System struct {
 type Ask struct {
 	Quick   bool   // a truncated run is enough
 	Records uint64 // at most; 0: any number
+	Early   bool   // the answer may not be needed; the system may leave it out, with the zero Seen.Took
 
 	Excerpt *faults.Excerpt // the scenes to play, in a plan that lists no faults
 }

@@ -37,6 +37,7 @@ func (r *runner) served(t testing.TB) bool {
 		}
 		return r.shrinkFor(ctx, t, task.(shrinkTask))
 	}
+	s.Rerun = func(plan faults.Plan, opt run.Options) (*run.Result, error) { return r.rerunFor(t, plan, opt) }
 	s.Decode = func(data []byte) (faults.Plan, error) { return r.decode(t, "plan", data) }
 	s.Subject = reduce.Subject{Sizes: r.cfg.sizes(), Run: func(plan faults.Plan, opt run.Options) (*run.Result, error) { return r.answer(t, plan, opt) }}
 	if err := s.Serve(); err != nil {

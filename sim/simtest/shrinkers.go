@@ -45,8 +45,9 @@ type shrinkers struct {
 // startTime is how long a report waits for the set-up of a worker, which may be blocked by that of the test.
 const startTime = 10 * time.Second
 
-// findShrinkers is reduce.Options.Workers.
-func (r *runner) findShrinkers() (int, shrink.Elsewhere) {
+// takeShrinkers returns how many workers the current report may use. If there are none yet, it starts them, and admits
+// those that pass a check, which may be nil.
+func (r *runner) takeShrinkers(check func(*remote.Host) error) int {
 	s := r.workers.shrinkers
 	n := r.workers.taken // those of the seeds are idle now
 	if n == 0 {
@@ -54,12 +55,21 @@ func (r *runner) findShrinkers() (int, shrink.Elsewhere) {
 		s.taken = processors.take(runtime.GOMAXPROCS(0))
 		n = s.taken
 	}
-	if n == 0 || s.pool == nil && !r.startShrinkers(n) {
+	if n == 0 || s.pool == nil && !r.startShrinkers(n, check) {
 		s.release()
+		return 0
+	}
+	return min(n, s.size)
+}
+
+// findShrinkers is reduce.Options.Workers.
+func (r *runner) findShrinkers() (int, shrink.Elsewhere) {
+	s, n := r.workers.shrinkers, r.takeShrinkers(nil)
+	if n == 0 {
 		return 0, nil
 	}
 	vocabulary := r.cfg.vocabulary()
-	return min(n, s.size), func(ctx context.Context, a shrink.Attempt) (result shrink.Attempted, ok bool) {
+	return n, func(ctx context.Context, a shrink.Attempt) (result shrink.Attempted, ok bool) {
 		answer, err := s.ask(ctx, a)
 		if err != nil || answer.YAML == nil {
 			return result, false
@@ -72,7 +82,7 @@ func (r *runner) findShrinkers() (int, shrink.Elsewhere) {
 }
 
 // startShrinkers reports whether the test can have them.
-func (r *runner) startShrinkers(n int) bool {
+func (r *runner) startShrinkers(n int, check func(*remote.Host) error) bool {
 	s := r.workers.shrinkers
 	command := remote.Self(r.site.test, r.callOf(r.root))
 	if command == nil || r.whyAlone() != "" {
@@ -85,6 +95,10 @@ func (r *runner) startShrinkers(n int) bool {
 	for range s.size {
 		s.pool.Grow(func(ctx context.Context) (*remote.Host, error) {
 			host, err := command.StartCapturing(ctx)
+			if err == nil && check != nil {
+				defer context.AfterFunc(ctx, host.HangUp)()
+				err = check(host)
+			}
 			if err != nil {
 				giveUp()
 			}
@@ -138,27 +152,35 @@ func decodeShared(data []byte, vocabulary ops.Vocabulary) (faults.Plan, error) {
 	return planfile.DecodeFor("the plan of the other process", data, func(string) ops.Vocabulary { return vocabulary })
 }
 
-// shrinkFor is the other side of shrinkers.ask, in the worker. If the test fails or ends itself in a rerun, it leaves
-// the attempt to the test's own process, which can report that.
+// shrinkFor is the other side of shrinkers.ask, in the worker.
 func (r *runner) shrinkFor(ctx context.Context, t testing.TB, task shrinkTask) (answer shrinkAnswer) {
-	r.ballast.allocate()
-	_, unmute, ok := mute(t)
-	if !ok {
-		return answer
-	}
-	defer unmute()
-	r.silencer.prints = true // if a rerun ends this process, the test makes the attempt itself
 	var err error
 	if task.Failing, err = decodeShared(task.Plan, r.cfg.vocabulary()); err != nil {
 		return answer
 	}
-	exited := apart(func() {
-		answer.Attempted, ok = analysis.Attempt(r.subject(t), task.Attempt, func() bool { return ctx.Err() != nil || t.Failed() })
+	isMade := false
+	isClean := r.workQuietly(t, func() {
+		answer.Attempted, isMade = analysis.Attempt(r.subject(t), task.Attempt, func() bool { return ctx.Err() != nil || t.Failed() })
 	})
-	if _, err := remote.TakeOutput(); err != nil || exited || !ok || t.Failed() {
+	if !isClean || !isMade {
 		return shrinkAnswer{}
 	}
 	answer.YAML, _ = encodeShared(answer.Plan) // nil after an error
 	answer.Plan = faults.Plan{}
 	return answer
+}
+
+// workQuietly makes reruns in a worker, and discards their output. It returns false if the test has failed or ended itself
+// in one. The work is then left to the test's own process, which can report that.
+func (r *runner) workQuietly(t testing.TB, reruns func()) bool {
+	r.ballast.allocate()
+	_, unmute, ok := mute(t)
+	if !ok {
+		return false
+	}
+	defer unmute()
+	r.silencer.prints = true // if a rerun ends this process, the test repeats it
+	exited := apart(reruns)
+	_, err := remote.TakeOutput()
+	return err == nil && !exited && !t.Failed()
 }

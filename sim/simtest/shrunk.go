@@ -129,9 +129,14 @@ func (r *runner) listSteps(t testing.TB, o *Outcome) {
 // small shrinks and explains a failed run; nil if it cannot. A plan that is the result of shrinking is
 // only explained.
 func (r *runner) small(t testing.TB, o *Outcome, file string, budget time.Duration) *small {
-	steps := r.steps(t, o, budget, shrunk.Name.MatchString(file))
+	subject, width := r.subject(t), 1
+	isShrunk := shrunk.Name.MatchString(file)
+	if !isShrunk {
+		subject, width = r.withEarlyRuns(subject, o.Result)
+	}
+	steps := r.steps(t, o, budget, width, isShrunk)
 	_, steps.BuiltIn = r.cfg.System.(drawsParams)
-	f, err := analysis.Run(r.subject(t), r.cfg.withRecipe(o.Result), steps)
+	f, err := analysis.Run(subject, r.cfg.withRecipe(o.Result), steps)
 	if err != nil {
 		return nil
 	}
@@ -154,12 +159,12 @@ var errTestFailed = errors.New("the test failed while its run was shrunk")
 
 var seedSubtest = lazyregexp.New(`/\^?seed-\d`)
 
-// steps are the budgets and deadlines for the analysis of a failed run.
-func (r *runner) steps(t testing.TB, o *Outcome, budget time.Duration, isShrunk bool) analysis.Options {
+// steps are the budgets and deadlines for the analysis of a failed run, whose subject can make so many runs at once.
+func (r *runner) steps(t testing.TB, o *Outcome, budget time.Duration, width int, isShrunk bool) analysis.Options {
 	limits := r.budgets(o.Result, budget)
 	late, failedBefore := deadline(t), t.Failed()
 	progress := newShrinkProgress(t.Name(), len(o.Plan.Faults), time.Now)
-	search := reduce.Options{Width: 1, Better: progress.better, AnyAnomaly: r.acceptsAnyAnomaly(o), Stop: func() bool {
+	search := reduce.Options{Width: width, Better: progress.better, AnyAnomaly: r.acceptsAnyAnomaly(o), Stop: func() bool {
 		if line := progress.line(); line != "" {
 			r.silencer.say(printable("%s", line))
 		}

@@ -234,6 +234,21 @@ func (h *Host) Run(plan faults.Plan, opt run.Options) (*run.Result, error) {
 	return result, err
 }
 
+// Rerun runs a candidate of a report in another process of the same binary; see [Server.Rerun]. It is for runs without
+// records or an observer.
+func (h *Host) Rerun(plan faults.Plan, opt run.Options) (*run.Result, error) {
+	q, err := requestOf(plan, opt)
+	if err != nil {
+		return nil, err
+	}
+	q.Rerun = true
+	r, err := h.ask(q)
+	if err != nil {
+		return nil, err
+	}
+	return r.result()
+}
+
 // Do has the test carry out a task of its own; see [Server.Task]. When the context ends, it asks for an early answer.
 func (h *Host) Do(ctx context.Context, task any) (answer any, err error) {
 	r, err := h.askUntil(ctx, &request{Version: version, Task: task})

@@ -46,6 +46,9 @@ type Server struct {
 	// The context ends when the other side cancels the task, or hangs up.
 	Task func(ctx context.Context, task any) (answer any)
 
+	// Rerun replaces Subject.Run for [Host.Rerun].
+	Rerun Run
+
 	hasWorked atomic.Bool // it has got a task
 }
 
@@ -95,6 +98,9 @@ func (s *Server) serve(c net.Conn) error {
 		case q.Task != nil:
 			s.hasWorked.Store(true)
 			r = &reply{Answer: s.Task(q.ctx, q.Task)}
+		case q.Rerun:
+			s.hasWorked.Store(true)
+			r = q.answer(s.Decode, reduce.Subject{Run: s.Rerun})
 		case q.Experiment != nil:
 			r = q.Experiment.answer(s.Experiment)
 		default:
@@ -102,7 +108,7 @@ func (s *Server) serve(c net.Conn) error {
 		}
 		r.CPU = hunt.CPUTime()
 		err := out.Encode(r)
-		if _, hungUp := errors.AsType[*net.OpError](err); hungUp && q.Task != nil { // a worker runs ahead, so its last answer may be needless
+		if _, hungUp := errors.AsType[*net.OpError](err); hungUp && s.hasWorked.Load() { // a worker runs ahead, so its last answer may be needless
 			return nil
 		}
 		if err != nil {

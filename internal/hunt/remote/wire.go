@@ -78,6 +78,8 @@ type request struct {
 	Names     []string
 	Accept    doubt.Accepted
 
+	Rerun bool // the plan is for Server.Rerun
+
 	Task any // in place of all the above; see Server.Task
 
 	Cancel bool // in place of all the above: ends the task under way early, and gets no reply of its own
@@ -123,7 +125,7 @@ func requestOf(plan faults.Plan, opt run.Options) (*request, error) {
 		return nil, errors.New("a run in another process cannot be observed")
 	}
 	data, err := planfile.Encode(plan)
-	return &request{version, data, opt.Records, opt.Fingerprint, opt.FreezeCheck, opt.ListOperations, opt.Brief, opt.Property, opt.MaxRecords, opt.MinChaos, opt.Bound, opt.Budget, opt.Thorough, opt.Excerpt, nil, nil, nil, opt.Shortcuts, opt.Fields, opt.Display, false, nil, read, opt.Witnesses, opt.Names, opt.Accept, nil, false}, err
+	return &request{version, data, opt.Records, opt.Fingerprint, opt.FreezeCheck, opt.ListOperations, opt.Brief, opt.Property, opt.MaxRecords, opt.MinChaos, opt.Bound, opt.Budget, opt.Thorough, opt.Excerpt, nil, nil, nil, opt.Shortcuts, opt.Fields, opt.Display, false, nil, read, opt.Witnesses, opt.Names, opt.Accept, false, nil, false}, err
 }
 
 func (r *request) options() run.Options {

@@ -87,7 +87,7 @@ func (j *judge) together(plans []faults.Plan, ask shrink.Ask) []shrink.Answer {
 // run runs a candidate.
 func (j *judge) run(plan faults.Plan, ask shrink.Ask) (seen shrink.Seen, fails bool) {
 	plan = j.held(plan)
-	o := run.Options{MaxRecords: ask.Records, Excerpt: ask.Excerpt}
+	o := run.Options{MaxRecords: ask.Records, Excerpt: ask.Excerpt, Shortcuts: run.Shortcuts{Early: ask.Early}}
 	if ask.Quick {
 		o.Property, o.Bound = j.property, j.bound()
 	}
@@ -112,10 +112,15 @@ func (j *judge) run(plan faults.Plan, ask shrink.Ask) (seen shrink.Seen, fails b
 			}
 		}
 	})
-	if fails && fakable && j.shrinks && !j.faultless && j.failsWithoutFaults(plan, &seen) {
+	mayBeFaked := fails && fakable && j.shrinks && !j.faultless
+	mayStallSooner := stalled && !ask.Quick && j.property == faults.ProgressProperty // no other property has a bound to lower
+	if ask.Early && (mayBeFaked || mayStallSooner) {                                 // the further runs wait for the turn of this candidate
+		return shrink.Seen{}, false
+	}
+	if mayBeFaked && j.failsWithoutFaults(plan, &seen) {
 		return seen, false
 	}
-	if stalled && !ask.Quick && j.property == faults.ProgressProperty { // no other property has a bound to lower
+	if mayStallSooner {
 		j.soonest(plan, &seen)
 	}
 	return seen, fails

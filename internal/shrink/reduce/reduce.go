@@ -88,6 +88,7 @@ func (s Subject) BriefFor(failing *run.Result) Subject {
 			own := o.Shortcuts
 			o.Brief, o.Shortcuts = o.Brief || !failing.WentOn, shortcuts
 			o.Shortcuts.NoProof, o.Shortcuts.NoTexts, o.Shortcuts.Until = own.NoProof, own.NoTexts, own.Until
+			o.Shortcuts.Early = own.Early
 		}
 		return whole(plan, o)
 	}

@@ -92,7 +92,7 @@ func (f fixture) command(t *testing.T, c call, cores int, meets bool) (_ *exec.C
 }
 
 // ofTheMachine matches what depends on its speed.
-var ofTheMachine = regexp.MustCompile(`\(\d+\.\d\ds\)|guest: still compiling .*\n`)
+var ofTheMachine = regexp.MustCompile(`\(\d+\.\d\ds\)|guest: still compiling .*\n|.* analyzing it takes .*\n`)
 
 func (f fixture) run(t *testing.T, c call, cores int, meets bool) result {
 	t.Helper()
@@ -155,6 +155,7 @@ func TestWorkers(t *testing.T) {
 	f := compile(t, "hunts").elsewhere(t)
 	t.Run("change no result", f.changeNoResult)
 	t.Run("shrink to the same plan", f.shrinkAlike)
+	t.Run("end at Ctrl-C with a report", f.endWithAReport)
 	t.Run("lose no message of a rerun", f.loseNoMessage)
 	t.Run("leave a recorder alone", f.leaveRecordersAlone)
 	t.Run("end with TestMain", f.endWithTestMain)
@@ -207,6 +208,20 @@ func (f fixture) shrinkAlike(t *testing.T) {
 	}
 	c.env = append(c.env, "DIFFERS=1")
 	f.run(t, c, 2, false).mustEqual(t, alone)
+}
+
+func (f fixture) endWithAReport(t *testing.T) {
+	defer os.RemoveAll(filepath.Join(f.dir, "testdata"))
+	cmd, _, notes := f.command(t, call{test: "TestIsHardToShrink", env: []string{"SIM_SEED=20", "SIM_SHRINK=10m", "INTERRUPTS=1"}}, 2, false)
+	out, err := cmd.CombinedOutput()
+	if err == nil || !regexp.MustCompile(`(?s)✗.*the test was interrupted.*replay:`).Match(out) {
+		t.Errorf("want the best report so far; got %v and\n%s", err, out)
+	}
+	for _, pid := range notes()["shrinker"] {
+		if worker, err := unix.PidfdOpen(pid, 0); err == nil && !awaitEnd(worker) {
+			t.Errorf("the worker %d has outlived its test", pid)
+		}
+	}
 }
 
 func (f fixture) loseNoMessage(t *testing.T) {
@@ -291,5 +306,19 @@ func awaitEnd(process int) bool {
 }
 
 func TestWorkersChangeNoResultOfGuests(t *testing.T) {
-	compile(t, "programs").mustAgree(t, call{test: "TestGuests"}, "seeds 1-30", true)
+	f := compile(t, "programs")
+	f.mustAgree(t, call{test: "TestGuests"}, "seeds 1-30", true)
+
+	c := call{test: "TestGuestsFail", env: []string{"SIM_SEED=11"}}
+	alone := f.run(t, c, 1, false)
+	if !strings.Contains(alone.output, "Tested: the fault (!) is enough") {
+		t.Fatalf("want a finished report, got:\n%s", alone.output)
+	}
+	for _, cores := range []int{2, 5} {
+		r := f.run(t, c, cores, false)
+		r.mustEqual(t, alone)
+		if len(r.notes["shrinker"]) == 0 {
+			t.Errorf("on %d cores, no worker has run a candidate", cores)
+		}
+	}
 }

@@ -60,7 +60,12 @@ func TestIsHardToShrink(t *testing.T) {
 	if remote.IsCopy() && os.Getenv("DIFFERS") != "" {
 		reads = "index"
 	}
-	note := sync.OnceFunc(func() { notes.Add("shrinker") })
+	note := sync.OnceFunc(func() {
+		notes.Add("shrinker")
+		if os.Getenv("INTERRUPTS") != "" {
+			notes.InterruptTest()
+		}
+	})
 	simtest.Run(t, raft(reads, 300), func(t *testing.T, _ *sim.World) {
 		if remote.IsCopy() {
 			note()

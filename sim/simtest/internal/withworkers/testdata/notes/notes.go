@@ -51,3 +51,28 @@ func Seeds(ofWorker int) func(*sim.World) {
 		}
 	}
 }
+
+// Candidates returns a callback that notes each world of a worker after its first, which only repeats the failure.
+func Candidates() func() {
+	worlds := 0
+	return func() {
+		worlds++
+		if remote.IsCopy() && worlds > 1 {
+			Add("shrinker")
+		}
+	}
+}
+
+// InterruptTest is Ctrl-C for the test's own process, from a worker. Only the first call of all workers has an effect.
+func InterruptTest() {
+	if os.Mkdir(os.Getenv("NOTES")+".interrupted", 0o700) != nil {
+		return
+	}
+	test, err := os.FindProcess(os.Getppid())
+	if err == nil {
+		err = test.Signal(os.Interrupt)
+	}
+	if err != nil {
+		panic(err)
+	}
+}

@@ -2,14 +2,17 @@
 package programs
 
 import (
+	"errors"
 	"fmt"
 	"net"
+	"slices"
 	"testing"
 	"time"
 
 	"distsim/internal/hunt/remote"
 	"distsim/sim"
 	"distsim/sim/guest"
+	"distsim/sim/history"
 	"distsim/sim/simtest"
 	"distsim/sim/simtest/internal/withworkers/testdata/notes"
 )
@@ -51,6 +54,23 @@ func TestGuests(t *testing.T) {
 	build := notes.Seeds(3)
 	simtest.Run(t, cfg, func(_ *testing.T, w *sim.World) {
 		build(w)
+		w.AddServer(greeter.Node())
+		w.AddClient(client.Node())
+	})
+}
+
+// A client must never wait in vain, so most faults make this test fail.
+func TestGuestsFail(t *testing.T) {
+	cfg := simtest.Standard()
+	cfg.Seeds, cfg.Check = 30, func(w *sim.World) error {
+		if slices.ContainsFunc(w.History(), func(op history.Op) bool { return op.Outcome != history.OK }) {
+			return errors.New("a client got no greeting")
+		}
+		return nil
+	}
+	note := notes.Candidates()
+	simtest.Run(t, cfg, func(_ *testing.T, w *sim.World) {
+		note()
 		w.AddServer(greeter.Node())
 		w.AddClient(client.Node())
 	})
