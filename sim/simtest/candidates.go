@@ -3,6 +3,7 @@ package simtest
 import (
 	"errors"
 	"runtime"
+	"slices"
 	"sync"
 	"testing"
 	"time"
@@ -26,7 +27,8 @@ func (r *runner) withEarlyRuns(s reduce.Subject, failed *run.Result) (_ reduce.S
 	}
 	repeatsFailure := func(host *remote.Host) error {
 		again, err := r.rerunOn(host, failed.Plan, run.Options{})
-		if err == nil && again.Hash != failed.Hash {
+		isSame := func(a, b run.Finding) bool { return a.Property == b.Property && a.Verdict == b.Verdict }
+		if err == nil && (again.Hash != failed.Hash || !slices.EqualFunc(again.Findings, failed.Findings, isSame)) {
 			return errUnfit
 		}
 		return err

@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 
 	"distsim/.ci/explaineval/oracle"
@@ -52,7 +53,7 @@ func (w *worker) counterexample() (*counterexample, error) {
 			return nil, err
 		}
 	}
-	if c.Hash == small.Hash {
+	if c.Hash == small.Hash && slices.ContainsFunc(c.Steps, func(s oracle.Step) bool { return s.Decisive }) {
 		return c, nil
 	}
 	judge := reduce.NewJudge(w.subject, small, c.Property)

@@ -172,18 +172,20 @@ func (t *Teller) repetition(v sim.Violation, explains bool) []moment {
 // elections of a protocol whose view has no role for a candidate, and is empty if some steps have only a few.
 func (t *Teller) newTerms(steps []*sim.Record) []moment {
 	var rounds [][]*sim.Record
+	terms := map[string]bool{}
 	term := func(r *sim.Record) string { return t.cast.at(r.Node, r.Seq).term }
 	for _, r := range steps {
 		if r.Kind != sim.KindTimer || term(r) == t.cast.at(r.Node, r.Seq-1).term {
 			continue
 		}
+		terms[term(r)] = true
 		if n := len(rounds) - 1; n >= 0 && rounds[n][0].At == r.At && term(rounds[n][0]) == term(r) {
 			rounds[n] = append(rounds[n], r)
 		} else {
 			rounds = append(rounds, []*sim.Record{r})
 		}
 	}
-	if len(rounds) < fewestRounds {
+	if len(terms) < fewestRounds {
 		return nil
 	}
 	tell := func(round []*sim.Record, note string) moment {
@@ -199,7 +201,7 @@ func (t *Teller) newTerms(steps []*sim.Record) []moment {
 	}
 	return []moment{
 		tell(rounds[0], "on timer "+t.typeOf(rounds[0][0])),
-		tell(rounds[len(rounds)-1], fmt.Sprintf("the last of %d new terms", len(rounds))),
+		tell(rounds[len(rounds)-1], fmt.Sprintf("the last of %d new terms", len(terms))),
 	}
 }
 

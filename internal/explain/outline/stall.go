@@ -207,7 +207,7 @@ func (b *builder) addLastChange() uint64 {
 }
 
 // addLateReplies tells the first reply after a record that a client was no longer waiting for, if such replies go on.
-// It also tells the last message of that client, which should have ended the wait or begun it.
+// It also tells the last message from that client, which has begun the wait or should have ended it.
 func (b *builder) addLateReplies(since uint64) {
 	var late []*sim.Record
 	for seq := since + 1; seq <= b.last; seq++ {
@@ -222,14 +222,14 @@ func (b *builder) addLateReplies(since uint64) {
 	text := fmt.Sprintf("%v's %s reaches %v after its call has ended", send.Node, b.message(send), send.Peer)
 	b.add(late[0].Seq, text, english.Count(len(late)-1, "more reply is", "more replies are")+" too late as well", ofEffect)
 	if request := b.lastRequest(send); request != nil {
-		note := fmt.Sprintf("%v's last message before the late reply", send.Peer)
+		note := fmt.Sprintf("its last message from %v before the late reply", send.Peer)
 		b.add(request.Seq, b.gets(request), joined(note, b.changes(request)), ofSummary)
 	}
 }
 
-// lastRequest is the last message that the sender of a reply had got from its receiver, in an earlier step; nil if there is none.
+// lastRequest is the last message that the sender of a reply had got from its receiver; nil if there is none.
 func (b *builder) lastRequest(reply *sim.Record) *sim.Record {
-	for r := b.trace.At(reply.Cause - 1); r != nil; r = b.trace.At(r.Seq - 1) {
+	for r := b.trace.At(reply.Seq); r != nil; r = b.trace.At(r.Seq - 1) {
 		if r.Kind == sim.KindDeliver && r.Node == reply.Node && r.Peer == reply.Peer {
 			return r
 		}

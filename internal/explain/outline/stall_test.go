@@ -63,7 +63,7 @@ func TestAStallShowsItsLastChangeAndItsLastMessage(t *testing.T) {
 	golden.InOrder(t, report(t, s, "progress", cut),
 		"n1: peers {n2:{}}→{n2:{Waiting:true}} (on timer snapshot{Index:0}; the last change before the stall)",
 		"n1's snapshot{Index:7} to n2 does not arrive (n2 is down; the last new message to n2; n1: peers {n2:{}}→{n2:{Waiting:true}})",
-		"n2 gets request from c1 (c1's last message before the late reply)",
+		"n2 gets request from c1 (its last message from c1 before the late reply)",
 		"n2's told{N:1} reaches c1 after its call has ended", "✗")
 }
 

@@ -91,7 +91,7 @@ func (j *judge) run(plan faults.Plan, ask shrink.Ask) (seen shrink.Seen, fails b
 	if ask.Quick {
 		o.Property, o.Bound = j.property, j.bound()
 	}
-	stalled, fakable := false, false
+	stalled, fakable, lacksWorld := false, false, false
 	seen.Open = true // until there is a result
 	if j.bounds.Check(plan.Faults, j.original) != nil {
 		return seen, false
@@ -101,6 +101,7 @@ func (j *judge) run(plan faults.Plan, ask shrink.Ask) (seen shrink.Seen, fails b
 		f := found(r, j.property)
 		fails = f != nil && j.same(r, f)
 		if fails {
+			lacksWorld = j.here && r.World == nil // only that tells which clients must finish
 			j.before(r, f, &seen)
 			stalled, fakable = f.Verdict == checker.Stalled, len(plan.Quotas) > 0 && expectsAllWork(r, f)
 			if r.Cost().Lingers {
@@ -114,7 +115,8 @@ func (j *judge) run(plan faults.Plan, ask shrink.Ask) (seen shrink.Seen, fails b
 	})
 	mayBeFaked := fails && fakable && j.shrinks && !j.faultless
 	mayStallSooner := stalled && !ask.Quick && j.property == faults.ProgressProperty // no other property has a bound to lower
-	if ask.Early && (mayBeFaked || mayStallSooner) {                                 // the further runs wait for the turn of this candidate
+
+	if ask.Early && (mayBeFaked || mayStallSooner || lacksWorld) { // the candidate runs again when its turn comes
 		return shrink.Seen{}, false
 	}
 	if mayBeFaked && j.failsWithoutFaults(plan, &seen) {
