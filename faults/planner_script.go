@@ -7,11 +7,12 @@ import (
 	"time"
 
 	"distsim/internal/guests"
+	"distsim/internal/plan/schedule"
 	"distsim/sim"
 )
 
 // A script repeats a few stages, each of which is a scene that ends when the guests have reacted to it: a server has won
-// an election, or has acknowledged a write. planner_elections.go and planner_leases.go have the stages.
+// an election, or has acknowledged a write. planner_elections.go, planner_leases.go and planner_handovers.go have the stages.
 type script struct {
 	*scenes
 	cluster *cluster
@@ -27,6 +28,8 @@ type script struct {
 	away    []sim.NodeID // are cut off from the other servers
 	deposed []sim.NodeID // were away before those, and still are
 	wait    []sim.NodeID // the clients that are held back
+
+	turn handover // only for planner_handovers.go
 }
 
 // A stage plans the faults of one scene, and calls until. An excerpt plays stages in any order.
@@ -36,6 +39,9 @@ type stage func(*script)
 func (s *scenes) startScript() {
 	p := &script{scenes: s, cluster: watchCluster(s.w, sim.Time(s.timeout()/50))}
 	s.script = p
+	if s.facts.Handovers || s.theme == string(schedule.ClockHandovers) {
+		p.watchHandovers()
+	}
 	s.steps.left = math.MaxInt
 	p.serve()
 	s.w.AddInvariant(sim.Observe(func(_ *sim.World, id sim.NodeID) {

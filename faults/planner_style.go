@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"distsim/internal/plan/faultkind"
+	"distsim/internal/plan/settings"
 	"distsim/sim"
 )
 
@@ -80,6 +81,10 @@ func drawStyle(m Model, w *sim.World, seed uint64) (st style, ok bool) {
 	st.rand = stream{seed: seed, name: "style"}
 	r := &st.rand
 	st.drawLength(m, seed)
+	if settings.Of(w).Handovers && m.Scenes && m.Servers > 0 {
+		st.useHandovers(m, w)
+		return st, true
+	}
 	if row := m.Rounds.Table.Row(seed); row.Planner != "" && m.Servers > 0 && w.Internals().Takes().Orders {
 		ok = st.follow(row, m, w)
 		return st, ok

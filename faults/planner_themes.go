@@ -64,6 +64,7 @@ func themes() []theme {
 		{name: schedule.ShortTerms, stages: shortTerms()},
 		{name: schedule.DivergingLogs, stages: divergingLogs()},
 		{name: schedule.SlowHolder, stages: slowHolder()},
+		{name: schedule.ClockHandovers, stages: handovers()},
 	}
 }
 
@@ -112,7 +113,7 @@ func (st *style) dealTheme(m Model, w *sim.World, seed uint64, r *stream) bool {
 	case th.stages != nil:
 		st.stages = th.stages
 		st.delays = recipeOf(w, seed).LateMessages && m.Allows("hold")
-		st.ownSkew = th.name == schedule.SlowHolder
+		st.ownSkew = th.name == schedule.SlowHolder || th.name == schedule.ClockHandovers
 	case th.sequence:
 		st.sequence = drawSequence(r)
 	case th.timings != nil:

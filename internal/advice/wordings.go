@@ -35,6 +35,7 @@ const (
 
 	// Faults.
 	AddClockOffsets
+	StateClockSkew
 	AddClockDrift
 	AddClientCrashes
 	AddDroppedConnections
@@ -162,7 +163,11 @@ var wordings = [...]struct{ goTest, compose, historyFile string }{
 	},
 	AddClockOffsets: {
 		goTest:  "see Config.WithClockSkew",
-		compose: "set x-sim.faults: [default, clock_offset]",
+		compose: "set x-sim.clock_skew",
+	},
+	StateClockSkew: {
+		goTest:  "state how far a clock may be off with Config.WithClockSkew, or that clocks are exact with WithClockSkew(0, 0)",
+		compose: "state how far a clock may be off with x-sim.clock_skew, or that clocks are exact with clock_skew: 0s",
 	},
 	AddClockDrift: {
 		goTest:  "see Config.WithClockSkew",

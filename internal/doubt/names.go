@@ -57,6 +57,7 @@ const (
 	ChangedRate       Name = "changed-rate"
 	NoBaseline        Name = "no-baseline"
 	UnjudgedTest      Name = "unjudged-test"
+	ExactClocks       Name = "exact-clocks"
 	SkippedCheck      Name = "skipped-check"
 
 	NoChecker     Name = "no-checker"
@@ -114,6 +115,7 @@ var Kinds = []Kind{
 	{RepeatedWork, Inconclusive, Certain, "after a fault, each run of the probe makes the servers send some request twice"},
 	{ChangedRate, Inconclusive, Certain, "after a fault, the rate of a periodic request stays halved or doubled"},
 	{NoBaseline, Inconclusive, Seen, "the test has a probe, but the checks of recovery lack a complete run without faults to compare with"},
+	{ExactClocks, Inconclusive, Certain, "the test states no bound for wall clocks, and a property is violated if they are off"},
 	{UnjudgedTest, Inconclusive, Certain, "`simctl stress --run` names a test that skips itself or is unsupported"},
 	{SkippedCheck, Inconclusive, Certain, "`simctl stress` completes the check of `--leaks` or `--state` in no run of a test"},
 

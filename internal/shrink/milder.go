@@ -1,6 +1,7 @@
 package shrink
 
 import (
+	"slices"
 	"time"
 
 	"distsim/faults"
@@ -28,7 +29,7 @@ func milder(e faults.Entry) []faults.Entry {
 		plain.Moment = faults.Moment{}
 		out = append(out, plain)
 	}
-	for _, f := range append(onSingleClocks(e.Fault), faults.Weaker(e.Fault)...) {
+	for _, f := range slices.Concat(onSingleClocks(e.Fault), faults.Weaker(e.Fault), lessSkew(e.Fault)) {
 		weaker := e
 		weaker.Fault = f
 		out = append(out, weaker)
@@ -44,4 +45,32 @@ func onSingleClocks(f faults.Fault) (all []faults.Fault) {
 		}
 	}
 	return all
+}
+
+// lessSkew is a fault of clocks with three quarters and seven eighths of its amount. That amount tells a reader how much
+// margin the code lacks, so halving alone is too coarse.
+func lessSkew(f faults.Fault) (all []faults.Fault) {
+	for _, eighths := range []int64{6, 7} {
+		switch f := f.(type) {
+		case faults.ClockOffset:
+			f.By = twoDigits(f.By / 8 * time.Duration(eighths))
+			all = append(all, f)
+		case faults.ClockStep:
+			f.By = twoDigits(f.By / 8 * time.Duration(eighths))
+			all = append(all, f)
+		case faults.ClockDrift:
+			f.PPM = twoDigits(f.PPM / 8 * eighths)
+			all = append(all, f)
+		}
+	}
+	return all
+}
+
+// twoDigits rounds toward zero.
+func twoDigits[T ~int64](x T) T {
+	unit := T(1)
+	for max(x, -x)/unit >= 100 {
+		unit *= 10
+	}
+	return x / unit * unit
 }

@@ -30,6 +30,8 @@ func GuestKVClient(call func(ctx context.Context, server string, id history.ID, 
 			c.write()
 		case reading:
 			c.read()
+		case racing:
+			c.race()
 		case growing:
 			c.grow()
 		case probing:
@@ -65,6 +67,18 @@ func (c *kvClient) read() {
 	for c.busy() {
 		c.do(drawOperation(kv.Mix{Get: 1}), 10*c.Timeout)
 		sleepUpTo(c.Timeout)
+	}
+}
+
+// race is the work of an eager client; see eager.go.
+func (c *kvClient) race() {
+	mix := eagerMix{mix: c.Mix, timeout: c.Timeout}
+	for i := 0; i < eagerOps && c.busy(); i++ {
+		pause, kinds := mix.next(func(_ string, n int) int { return rand.N(n) })
+		time.Sleep(pause)
+		op := drawOperation(kinds)
+		op.Key, c.target = keyName(1), rand.N(c.Servers)
+		c.do(op, 10*c.Timeout)
 	}
 }
 
@@ -131,7 +145,7 @@ func (c *kvClient) do(op ops.Op, patience time.Duration) {
 // try sends an operation to one server after another, for as long as that cannot apply it twice.
 func (c *kvClient) try(id history.ID, op ops.Op, patience time.Duration) (ops.Result, error) {
 	began, inDoubt := time.Now(), false
-	for {
+	for n := 1; ; n++ {
 		result, err := c.attempt(id, op, time.Since(began))
 		if err == nil {
 			return result, nil
@@ -145,7 +159,12 @@ func (c *kvClient) try(id history.ID, op ops.Op, patience time.Duration) (ops.Re
 		case late:
 			return result, guests.Refused{Err: err}
 		}
-		time.Sleep(c.Timeout/15 + time.Since(began)/20)
+		switch {
+		case c.Task != racing:
+			time.Sleep(c.Timeout/15 + time.Since(began)/20)
+		case n%c.Servers == 0:
+			time.Sleep(c.Timeout/50 + time.Since(began)/50)
+		}
 		if op.Kind == ops.Get || c.Task == probing { // a server need not keep the answer to an id that it has seen
 			id = c.nextID()
 			c.extra++

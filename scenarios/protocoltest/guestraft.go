@@ -61,10 +61,13 @@ func (r GuestRaft) Build(w *sim.World) {
 		w.AddInvariant(stateFits(func() (sim.NodeID, string) { return sim.Server(1), group.Missing() }))
 		w.AddInvariant(group.Service(r.Timeout)...)
 	}
-	for range clients - 1 {
-		w.AddClient(s.node(r.Client, writing))
+	tasks := [clients]task{writing, writing, reading}
+	if settings.Of(w).Handovers {
+		tasks = [clients]task{racing, racing, racing}
 	}
-	w.AddClient(s.node(r.Client, reading))
+	for _, t := range tasks {
+		w.AddClient(s.node(r.Client, t))
+	}
 	if r.ExtraKeys > 0 {
 		w.AddClient(s.node(r.Client, growing))
 	}

@@ -25,6 +25,7 @@ type task string
 const (
 	writing  task = "write"
 	reading  task = "read"
+	racing   task = "race"
 	growing  task = "grow"
 	probing  task = "probe"
 	auditing task = "audit"

@@ -96,9 +96,7 @@ func (r Raft) Build(w *sim.World) {
 	store.addServers(w)
 	group := &raftGroup{raft: r}
 	w.AddInvariant(group.invariants(w)...)
-	if r.ReadsLocally != nil {
-		w.AddInvariant(r.leaseIsExclusive())
-	}
+	checkLease(w, "Raft", r.ReadsLocally != nil, r.leaseIsExclusive)
 	store.addClients(w)
 	r.addOperators(w, group)
 }

@@ -30,6 +30,10 @@ type Store struct {
 	// refusal. The client then retries at the next server, with the same id.
 	Call func(p *sim.Proc, to sim.NodeID, id history.ID, op ops.Op) (result ops.Result, ok bool)
 
+	// ReadsLocally is for a store in which one server at a time holds a lease. It reports whether the server, going by its
+	// own clock, would now answer a read without asking the others. That must never be true of two servers.
+	ReadsLocally func(server sim.Node) bool
+
 	// NoLog leaves out [sim.ReplicasAgree], for servers that do not call [sim.Env.Applied].
 	NoLog bool
 
@@ -68,6 +72,7 @@ func (s Store) Build(w *sim.World) {
 		agreement := sim.ReplicasAgree(w.Servers()...)
 		w.AddInvariant(agreement, appliedShown(agreement))
 	}
+	checkLease(w, "Store", s.ReadsLocally != nil, s.leaseIsExclusive)
 	s.addClients(w)
 }
 

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"distsim/internal/plan/settings"
 	"distsim/internal/semantics"
 	"distsim/nodes/client"
 	"distsim/nodes/kv"
@@ -31,6 +32,12 @@ func (s Store) grows(w *sim.World) bool {
 }
 
 func (s Store) addClients(w *sim.World) {
+	if settings.Of(w).Handovers {
+		for range clients {
+			w.AddClient(sim.Go(s.race))
+		}
+		return
+	}
 	grows := s.grows(w)
 	for i := range storeWriters {
 		w.AddClient(sim.Go(func(p *sim.Proc) { s.write(p, i, grows) }))

@@ -45,6 +45,9 @@ func (c resolved) adapted(plan faults.Plan, build func(w *sim.World)) (*run.Syst
 		scale = c.withLongWorkload(scale, plan)
 		scale.LastPartition = recipe.Theme == schedule.DivergingLogs && plan.Faults == nil && c.Script == nil && c.Faults.Patterns
 		options := c.rounds(scale, plan, build)
+		if c.hasHandovers(plan, scale, recipe, options.Table) {
+			return scale.ForHandovers(c.clockWindow(scale.Timeout))
+		}
 		if c.Faults.Patterns && c.Faults.Allows("clock_drift") && plan.Faults == nil && isFast(plan.Seed, scale, recipe, options.Table) {
 			return scale.Fast()
 		}
@@ -81,6 +84,7 @@ func (c resolved) adapted(plan faults.Plan, build func(w *sim.World)) (*run.Syst
 	}
 	s := scaled.fixed(plan.Faults == nil, build, scale.Settings, rest)
 	s.Startup, s.Model.Rounds = startup, c.rounds(scale, plan, build)
+	s.Experiment = c.clockExperiment(plan, build)
 	if hasGuests {
 		s.Recovery = c.checksOf(scale, plan, build)
 		s.Matrix, s.NameCauses = c.matrixOf(plan, build), nameCauses

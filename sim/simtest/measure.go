@@ -75,14 +75,17 @@ func (c resolved) measure(build func(w *sim.World)) *measured {
 			m.baselines.Put(recovery.Length{}, m.control.Baseline)
 		}
 		if follows := x.Control.FollowsWall; follows != nil || stored {
+			ask := func(build func(*sim.World)) (yes, keep bool) {
+				if stored {
+					again, _ := take(build)
+					follows = again.Control.FollowsWall
+				}
+				return follows != nil && follows(build), true
+			}
+			var asked sync.Once
+			var yes bool
 			m.control.FollowsWall = func(build func(*sim.World)) bool {
-				yes, _ := remembered(m.store, "wall clocks", build, func(build func(*sim.World)) (yes, keep bool) {
-					if stored {
-						again, _ := take(build)
-						follows = again.Control.FollowsWall
-					}
-					return follows != nil && follows(build), true
-				})
+				asked.Do(func() { yes, _ = remembered(m.store, "wall clocks", build, ask) })
 				return yes
 			}
 		}

@@ -2,6 +2,7 @@ package simtest
 
 import (
 	"slices"
+	"time"
 
 	"distsim/faults"
 	"distsim/internal/plan/recovery"
@@ -20,6 +21,7 @@ func (c resolved) scheduled(control timescale.Control, rules semantics.Rules) sc
 	cuts := c.Faults.Allows("partition")
 	test.Led = cuts && control.Led
 	test.Skewed = cuts && (c.Faults.Allows("clock_drift") || c.Faults.Allows("clock_offset"))
+	test.Unsteady = c.clockWindow(time.Second) > 0
 	switch {
 	case c.Probe != nil && control.Clients == 1:
 		test.Kind = schedule.ProbeOnly
@@ -46,7 +48,39 @@ func (c resolved) table(allowed rounds.Options, build func(w *sim.World)) schedu
 		Unbounded: m.Most == 0 && c.Chaos == 0 && m.RoundMode != faults.RoundsWithinMost,
 		Schedules: allowed.Peers,
 		Skewed:    m.Allows("clock_drift") || m.Allows("clock_offset"),
+		Stepped:   m.Allows("clock_step"),
 	}
+}
+
+// clockWindow is the least by which a kind of fault of the test can put a clock off within a timeout; 0 if clocks are exact.
+func (c resolved) clockWindow(timeout time.Duration) (least time.Duration) {
+	m := c.Faults
+	drift := max(timeout/1000*time.Duration(min(m.DriftPPM, 1_000_000))/1000, time.Duration(min(m.DriftPPM, 1)))
+	for kind, by := range map[faults.Kind]time.Duration{"clock_offset": m.Offset, "clock_step": m.Step, "clock_drift": drift} {
+		if m.Allows(kind) && by > 0 && (least == 0 || by < least) {
+			least = by
+		}
+	}
+	return least
+}
+
+// generatesScenes reports whether the planners of Standard choose the faults of a plan.
+func (c resolved) generatesScenes(plan faults.Plan) bool {
+	isLeftToSeed := plan.Faults == nil && c.Script == nil && !c.noFaults && !c.listsFaults
+	return isLeftToSeed && c.Faults.Scenes && c.Faults.Patterns && len(c.Faults.Kinds) > 0
+}
+
+// hasHandovers reports whether the seed of a plan is made for bugs of clocks.
+func (c resolved) hasHandovers(plan faults.Plan, scale timescale.Scale, recipe schedule.Recipe, table schedule.Handlers) bool {
+	switch {
+	case !c.generatesScenes(plan) || c.clockWindow(scale.Timeout) == 0:
+		return false
+	case scale.Quiet != 0: // it has guests
+		return recipe.Theme == schedule.ClockHandovers
+	case table.Applies:
+		return table.Row(plan.Seed).Planner == schedule.Handovers
+	}
+	return plan.Seed%fastEvery == fastEvery/2
 }
 
 // allowsEpisodes reports whether the settings of the test and its run without faults leave room for episodes.

@@ -186,8 +186,12 @@ func (c Config) Protect(servers ...sim.NodeID) Config {
 // driftPPM parts per million. In addition, each wall clock jumps ahead or behind by up to offset, and later jumps back.
 // A zero argument turns that fault off.
 //
-// The limits apply to each clock, so two clocks can differ by twice as much. The first four seeds, and a third of the
-// others, use this largest difference.
+// The limits apply to each clock, so two clocks can differ by twice as much. Many seeds use this largest difference.
+// About one in five also has a network that is far faster than the bounds, and takes the lease or the lead from one node
+// after another, right after a write.
+//
+// WithClockSkew(0, 0) states that clocks are exact. Without any statement, a test is inconclusive if its nodes read the
+// wall clock, and a few extra runs with skew violate a property.
 func (c Config) WithClockSkew(driftPPM int64, offset time.Duration) Config {
 	c = c.Without("clock_drift", "clock_offset")
 	c.Faults.DriftPPM, c.Faults.Offset = driftPPM, offset

@@ -47,6 +47,7 @@ var allSettings = []setting{
 	row("one run without faults", "~SIM_NO_FAULTS=1~", [4]string{"~--no-faults~"}),
 	row("no crashes", `~Config.Without("crash")~`, [4]string{"~x-sim.faults: [-crash, -terminate, -kill_child]~", 3: "no kill in ~--nemesis~"}),
 	row("crashes of clients", "~Config.WithClientCrashes~", [4]string{"~x-sim.crash_clients~"}),
+	row("a bound for clocks", "~Config.WithClockSkew~", [4]string{"~x-sim.clock_skew~"}),
 	row("the file system", "~Config.FileSystem~", [4]string{"~x-sim.file_system~"}),
 	row("a server that is never stopped", "~Config.Protect~", [4]string{"~x-sim.protect~"}),
 	row("the setup", "~Config.Setup~", [4]string{"a job that others wait for"}),

@@ -13,7 +13,7 @@ import (
 )
 
 // fieldNames are those that the invariants read.
-var fieldNames = []string{"role", "term", "vote", "commit", "log", "last", "lastTerm", "snapshot", "snapshotTerm"}
+var fieldNames = []string{"role", "term", "vote", "commit", "log", "last", "lastTerm", "snapshot", "snapshotTerm", "readLease"}
 
 // Fields are the names that a test has given to the state of its servers.
 type Fields []string
@@ -72,6 +72,7 @@ type sample struct {
 	term, commit   uint64
 	vote           string // as the program names a server
 	snapshot, last logEntry
+	hasLease       bool     // the server would read locally
 	terms          []uint64 // of the entries after the snapshot
 }
 
@@ -88,6 +89,7 @@ func parse(state *observed.State, usesTermZero bool) (sample, error) {
 		last:     logEntry{index: number("last")},
 		terms:    p.terms(state.Fields["log"]),
 	}
+	s.hasLease = p.isPositive("readLease", state.Fields["readLease"])
 	if s.snapshot.index > 0 {
 		s.snapshot.term = number("snapshotTerm")
 	}
@@ -116,6 +118,16 @@ func (p *parser) number(name string, value any) uint64 {
 		p.err = fmt.Errorf("the field %q has %d, which is negative; add 1 to it, and to the fields that it is compared with", name, n)
 	}
 	return uint64(n)
+}
+
+// isPositive is false for a missing value.
+func (p *parser) isPositive(name string, value any) bool {
+	text, _ := value.(json.Number)
+	n, err := text.Float64()
+	if value != nil && err != nil {
+		p.err = fmt.Errorf("the field %q has %s, which is no number; give it the time that is left", name, observed.Text(value))
+	}
+	return n > 0
 }
 
 // terms leaves out a placeholder at the beginning of a log.

@@ -25,6 +25,7 @@ type Sampled struct {
 
 	servers sim.PerNode[voter]
 	leaders map[uint64]ballot   // by term
+	elected election            // that of the highest term
 	starts  map[uint64]logEntry // the last entry before those of each term
 	commit  uint64              // the highest
 	news    time.Duration       // when that or a leader was last new
@@ -66,6 +67,11 @@ func Observe(w *sim.World, voters []sim.NodeID, fields Fields) *Sampled {
 // Service returns the invariants of normal service, as far as the fields allow.
 func (g *Sampled) Service(timeout time.Duration) []sim.Invariant {
 	rules := []sim.Invariant{g.KeepsLeader(g.voters, timeout)}
+	if g.fields.has("readLease") {
+		rules = append(rules, g.leaseIsExclusive())
+	} else {
+		g.cannotCheck(`lease-is-exclusive, since the servers' state has no field "readLease"`)
+	}
 	if !g.fields.has("commit") {
 		g.cannotCheck(`followers-commit, since the servers' state has no field "commit"`)
 		return rules
@@ -209,6 +215,9 @@ func (m *sampledMirror) noteNews(before sample) {
 	if _, known := g.leaders[s.term]; !known && s.role == role.Leader {
 		g.leaders[s.term] = ballot{m.id, s.vote}
 		g.news = now
+		if s.term > g.elected.term {
+			g.elected = election{m.id, s.term, now}
+		}
 		switch {
 		case s.last.term < s.term:
 			g.starts[s.term] = s.end()

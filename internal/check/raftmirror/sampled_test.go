@@ -52,7 +52,9 @@ func play(fields, story string) string {
 			return &scripted{fields: strings.Fields(fields), story: strings.Split(story, "; "), rejected: &results}
 		})
 	}
-	Observe(w, w.Servers(), strings.Fields(fields))
+	if g := Observe(w, w.Servers(), strings.Fields(fields)); g.fields.has("readLease") {
+		w.AddInvariant(g.Service(time.Second)...)
+	}
 	settings.Of(w).Unchecked = nil
 	w.RunWhile(sim.Time(time.Second), func() bool { return true })
 	for _, v := range w.Violations() {
@@ -63,6 +65,7 @@ func play(fields, story string) string {
 
 func TestStories(t *testing.T) {
 	const votes, logs, ends = "role term vote log", "role term commit log snapshot snapshotTerm", "role term commit last lastTerm"
+	const leases = "role term readLease"
 	for _, c := range []struct{ name, fields, story, want string }{
 		{"two leaders", votes, `n1 "StateLeader" 1 0; n2 "LEADER" 1 1`, "one-leader-per-term"},
 		{"votes not seen yet", votes, `n2 false 1 1; n3 false 1 2; n1 true 2 0`, ""},
@@ -103,6 +106,10 @@ func TestStories(t *testing.T) {
 		{"terms from 0, first leader unseen", logs, `n2 true 1 3 [0,0,1]`, ""},
 		{"terms from 0, entry lost", logs, `n1 true 0 0 [0]; n1 false 1 1 [0]; n2 true 2 0 []`, "leader-completeness"},
 		{"terms from 0, seen late", logs, `n2 false 1 0 [0]; n3 false 1 2 [0,0]`, "the logs, since term 0"},
+		{"lease after an election", leases, `n1 true 1 9; n2 true 2 9; n1 true 1 3`, "lease-is-exclusive"},
+		{"lease not seen to end", leases, `n1 true 1 9; n2 true 2 9; n2 true 2 8`, ""},
+		{"lease over", leases, `n1 true 1 9; n2 true 2 9; n1 true 1 -4`, ""},
+		{"lease as a word", leases, `n1 true 1 "yes"`, `the field "readLease" has yes`},
 		{"text for a number", votes, `n1 false "x" 0`, `the field "term" has x`},
 	} {
 		got := play(c.fields, c.story)

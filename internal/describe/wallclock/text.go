@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"distsim/internal/lazyregexp"
+	"distsim/sim"
 )
 
 // nanoseconds matches a number as long as a Unix time in nanoseconds.
@@ -52,6 +53,11 @@ func (c *Clocks) format(t time.Time) string {
 		layout = "2006-01-02T" + layout
 	}
 	return t.UTC().Format(layout)
+}
+
+// True prints what an exact clock reads at an instant, to the millisecond.
+func (c *Clocks) True(at sim.Time) string {
+	return c.Describe(Reading{Wall: c.start.Add(time.Duration(at))})
 }
 
 // Describe prints a reading to the millisecond: "00:00:00.271 (31.2ms ahead, 1% fast)".

@@ -33,6 +33,9 @@
 //   - It delivers a stale duplicate just before a new message of its type. This needs straggler and duplicate.
 //   - It restarts a server right after a reply. This needs crash, and a model without MinDowntime.
 //
+// A seed with [Handovers] has a network that is far faster than the test's bounds for clocks; see planner_handovers.go in
+// package faults. Without the table, as with one server, every fourth seed of a test with clock faults is such a seed.
+//
 // Unless a test sets Chaos, most seeds are short: their scenes and patterns end after 5,000 events, or after twice as many
 // as a run without faults has, if that is more. One in eight of the seeds without rounds is long.
 //
@@ -61,6 +64,8 @@
 //   - With any other server that leads, or with a coordinator, row 1 is "an isolated leader".
 //   - With an elected leader and a liveness check, "diverging logs" follows row 2.
 //   - With clock drift or offsets, "a lease holder with a slow clock" follows row 4.
+//
+// Any test with clients and clock faults also gets three rows "handovers under clock skew".
 //
 // Later passes repeat the themes in order, and take the other series of episodes in turn. A row with episodes has a theme
 // instead if the clients cannot run again. A theme whose faults the test does not allow becomes "random patterns". Seeds
@@ -93,7 +98,8 @@
 //   - late votes: a candidate gets its votes after another has won a later term.
 //   - a lease holder with a slow clock: the holder is cut off with its clock slow and set back, while the others run fast.
 //     It is a client that was granted a lock, the leader, or the server that answers the clients.
+//   - handovers under clock skew: as for handlers.
 //
-// The last six themes wait for elections and writes. Unless the views show a leader, they infer it from the traffic. With
+// The last seven themes wait for elections and writes. Unless the views show a leader, they infer it from the traffic. With
 // late messages, a server's messages are held while it is cut off.
 package schedule

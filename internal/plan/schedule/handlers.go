@@ -15,6 +15,7 @@ const (
 	Rounds         Planner = "rounds"
 	Mixed          Planner = "mixed"
 	ClockPatterns  Planner = "patterns with clock faults"
+	Handovers      Planner = "handovers under clock skew"
 	HeldBroadcasts Planner = "held broadcasts"
 	Lagging        Planner = "a lagging server"
 	LeaderCuts     Planner = "scenes against the leader"
@@ -60,7 +61,8 @@ var HandlerTable = []Share{
 	{Row{Planner: Rounds, SpacesCrashes: true}, 5, 0},
 	{Row{Planner: Lagging}, 8, 0},
 	{Row{Planner: ClockPatterns}, 4, 4},
-	{Row{Planner: ClockPatterns, FastNetwork: true}, 10, 10},
+	{Row{Planner: ClockPatterns, FastNetwork: true}, 5, 5},
+	{Row{Planner: Handovers}, 30, 26},
 	{Row{Planner: Mixed, Schedules: BareQuorums}, 15, 33},
 	{Row{Planner: Timed, Schedules: ChangingLeaders}, 9, 3},
 	{Row{Planner: LeaderCuts, Schedules: StaleLeaders}, 6, 3},
@@ -84,6 +86,7 @@ type Handlers struct {
 	Unbounded bool // it sets no limit for a fault or for the fault phase
 	Schedules bool // it allows random ones
 	Skewed    bool // its clocks may drift or be offset
+	Stepped   bool // they may be stepped
 }
 
 func (h Handlers) hasSchedules() bool { return h.Schedules && h.Unbounded }
@@ -93,6 +96,9 @@ func (h Handlers) weight(s *Share) uint64 {
 	needsSkew := s.Planner == ClockPatterns || s.FastNetwork
 	needsRounds := s.Planner == Rounds || s.Planner == Lagging
 	if needsRounds && !h.Rounds || needsSkew && !h.Skewed || s.Planner == Lagging && !h.Unbounded {
+		return 0
+	}
+	if s.Planner == Handovers && !h.Skewed && !h.Stepped {
 		return 0
 	}
 	work := s.Clients

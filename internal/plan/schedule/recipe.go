@@ -61,6 +61,7 @@ const (
 	ShortTerms         Theme = "short terms"
 	DivergingLogs      Theme = "diverging logs"
 	SlowHolder         Theme = "a lease holder with a slow clock"
+	ClockHandovers     Theme = "handovers under clock skew"
 	Scenes             Theme = "scenes" // the planners that protocols of handlers get
 )
 

@@ -21,6 +21,7 @@ type Test struct {
 	Kind     Kind
 	Led      bool   // one of several servers shows that it leads or coordinates
 	Skewed   bool   // its clocks may drift or be offset
+	Unsteady bool   // they may drift, be offset or be stepped, whatever other faults it allows
 	Live     bool   // it has a liveness phase
 	Episodes bool   // its load can run again after a fault
 	Costly   bool   // its episodes are so expensive that few seeds get extra runs
@@ -117,7 +118,17 @@ func (t Test) Rows() int { return len(t.table()) }
 func (t Test) table() []row {
 	hasLeader := t.Led || t.Kind == Consensus
 	rows := slices.DeleteFunc(slices.Clone(tables[t.Kind]), func(x row) bool {
-		return x.theme == IsolatedLeader && !hasLeader || x.theme == SlowHolder && !t.Skewed || x.theme == DivergingLogs && !t.Live
+		switch x.theme {
+		case IsolatedLeader:
+			return !hasLeader
+		case SlowHolder:
+			return !t.Skewed
+		case ClockHandovers:
+			return !t.Unsteady
+		case DivergingLogs:
+			return !t.Live
+		}
+		return false
 	})
 	if t.Elections {
 		rows = slices.Concat(elections, rows)

@@ -41,6 +41,9 @@ type Settings struct {
 	// LastPartition has the liveness phase stop the first group of the latest partition, so that the others must serve.
 	LastPartition bool
 
+	// Handovers says that the run is made for bugs of clocks. Its faults are those of that script, and the clients of a test kit ask eagerly.
+	Handovers bool
+
 	MountsHandlers bool // the files of handlers follow the rules of the file system; the runner fills it in
 
 	// BootSeed takes the place of the plan's seed until the faults begin, so that the cache of boots can serve many seeds.
@@ -84,8 +87,10 @@ const (
 	FastRestartsParam = "fast_restarts"
 	LivenessParam     = "liveness"
 	ClientsParam      = "clients"
+	WorkloadParam     = "workload"
 
 	Fail          = "fail"           // the value of ExceptionsParam
 	LastPartition = "last_partition" // that of LivenessParam
 	Unfinished    = "unfinished"     // that of ClientsParam
+	Handovers     = "handovers"      // that of WorkloadParam
 )

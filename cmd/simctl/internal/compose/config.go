@@ -32,6 +32,9 @@ func configOf(p *project.Project) (simtest.Config, error) {
 		cfg = cfg.WithClientCrashes()
 	}
 	refused := setFaults(&cfg.Faults, p.Faults)
+	if p.ClockSkew != nil {
+		cfg = cfg.WithClockSkew(cfg.Faults.DriftPPM, *p.ClockSkew)
+	}
 	if p.Check == "" {
 		return cfg, refused
 	}

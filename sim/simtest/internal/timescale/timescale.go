@@ -47,6 +47,16 @@ func (s Scale) Fast() Scale {
 	return s
 }
 
+// ForHandovers is the scale of a run that looks for errors within some window of time. A write, a takeover and a read fit into that.
+func (s Scale) ForHandovers(window time.Duration) Scale {
+	const least = 10 * time.Microsecond // the planner needs some instants between two messages
+	s = s.Fast()
+	s.Latency = min(s.Latency, max(rounded(window/300), least))
+	s.Long = max(s.Long, 16*s.Timeout) // a lease is often no timer, and lasts for several of its renewals
+	s.Handovers = true
+	return s
+}
+
 // Sync is how long the disk takes.
 func (s Scale) Sync() sim.Dist {
 	if s.SyncTime > 0 {
@@ -102,6 +112,9 @@ func (s Scale) List() []faults.Param {
 	if s.Unfinished {
 		params = append(params, faults.Param{Name: settings.ClientsParam, Value: settings.Unfinished})
 	}
+	if s.Handovers {
+		params = append(params, faults.Param{Name: settings.WorkloadParam, Value: settings.Handovers})
+	}
 	return params
 }
 
@@ -126,6 +139,9 @@ func (s *Scale) set(p faults.Param) (err error) {
 	case settings.ClientsParam:
 		s.Unfinished = true
 		return expect(p, settings.Unfinished)
+	case settings.WorkloadParam:
+		s.Handovers = true
+		return expect(p, settings.Handovers)
 	case settings.BootSeedParam, settings.FastRestartsParam:
 		return s.setSharing(p)
 	case awaitedParam:
@@ -135,7 +151,7 @@ func (s *Scale) set(p faults.Param) (err error) {
 	fields := s.fields()
 	i := slices.IndexFunc(fields, func(f field) bool { return f.name == p.Name })
 	if i < 0 {
-		return fmt.Errorf("the plan has the parameter %q, but this test has only latency, timeout, fault_phase, recovery_phase, long_fault, watch, age, late_work, client_work, clients, episodes, late_timers, exceptions, liveness, awaited, boots, boot_seed, warm_up, fast_restarts and sync", p.Name)
+		return fmt.Errorf("the plan has the parameter %q, but this test has only latency, timeout, fault_phase, recovery_phase, long_fault, watch, age, late_work, client_work, clients, workload, episodes, late_timers, exceptions, liveness, awaited, boots, boot_seed, warm_up, fast_restarts and sync", p.Name)
 	}
 	d, err := time.ParseDuration(p.Value)
 	if err != nil || d < shortest || d > longest {
@@ -173,6 +189,7 @@ func Of(params []faults.Param, measure func() Scale) (Scale, error) {
 		s.BootSeed = cmp.Or(s.BootSeed, m.BootSeed)
 		s.LastPartition = s.LastPartition || m.LastPartition
 		s.Unfinished = s.Unfinished || m.Unfinished
+		s.Handovers = s.Handovers || m.Handovers
 	}
 	return s, nil
 }

@@ -34,7 +34,7 @@ var rules = []rule{
 	{"", "services include name networks volumes secrets configs x-sim", honoured, ""},
 	{"", "version models", ignored, ""},
 	{"", "jobs", refused, "jobs are not run; make it a service that others await with service_completed_successfully"},
-	{"x-sim", "check accept faults recovery crash_clients file_system exceptions images date public", honoured, ""},
+	{"x-sim", "check accept faults recovery crash_clients clock_skew file_system exceptions images date public", honoured, ""},
 	{"x-sim", "version", ignored, ""}, // checkVersions has read it
 	{"include.[]", "path env_file project_directory", honoured, ""},
 

@@ -1,0 +1,107 @@
+package protocoltest_test
+
+import (
+	"testing"
+	"time"
+
+	"distsim/internal/dev/testlevel"
+	"distsim/nodes/kv"
+	"distsim/scenarios/protocoltest"
+	"distsim/sim"
+	"distsim/sim/history"
+	"distsim/sim/history/ops"
+	"distsim/sim/simtest"
+)
+
+const (
+	cacheOffset = 30 * time.Millisecond
+	cacheDrift  = 50_000 // ppm, which is 25ms of a lease
+)
+
+func cacheOf(server cacheServer) protocoltest.Store {
+	return protocoltest.Store{
+		Server: func() sim.Node { return new(server) }, Quorum: 2, Timeout: cacheLease, Mix: kv.Mix{Get: 1, Put: 1}, NoLog: true,
+		Call: func(p *sim.Proc, to sim.NodeID, id history.ID, op ops.Op) (ops.Result, bool) {
+			reply, ok := sim.Call[cacheReply](p, to, cacheRequest{id, op}, cacheLease/2)
+			return reply.Result, ok && reply.OK
+		},
+	}
+}
+
+func configOfCache(s protocoltest.Store) simtest.Config {
+	cfg := s.Config().Protect(sim.Server(1))
+	cfg.Live.Exempt = []sim.NodeID{sim.Server(1)}
+	return cfg
+}
+
+// firstFailure is the first of some seeds that violates a property, or nil.
+func firstFailure(cfg simtest.Config, seeds uint64, build func(*sim.World)) *simtest.Outcome {
+	for seed := range seeds {
+		if o := simtest.Try(cfg, seed+1, build); o.Failed() {
+			return o
+		}
+	}
+	return nil
+}
+
+// withOwnClients has clients that know nothing of handovers.
+func withOwnClients(s protocoltest.Store) func(*sim.World) {
+	return func(w *sim.World) {
+		for range 3 {
+			w.AddServer(s.Server)
+		}
+		for range 3 {
+			w.AddClient(sim.Go(func(p *sim.Proc) {
+				for range 40 {
+					id, op := p.NextOp(), s.Mix.Draw(p, 1)
+					p.Sleep(p.Duration("think", sim.Uniform(0, cacheLease/2)))
+					op = kv.Seen{}.Complete(op, id)
+					called := p.Invoke(id, op)
+					if result, ok := s.Call(p, sim.Server(2+p.Intn("server", 2)), id, op); ok {
+						called.OK(result)
+					} else {
+						called.Unknown("refused, or no answer in time")
+					}
+				}
+			}))
+		}
+	}
+}
+
+func TestHandoversFindBugsOfClocks(t *testing.T) {
+	testlevel.Costly(t)
+	offsets := func(c simtest.Config) simtest.Config { return c.WithClockSkew(0, cacheOffset) }
+	drift := func(c simtest.Config) simtest.Config { return c.WithClockSkew(cacheDrift, 0) }
+	steps := func(c simtest.Config) simtest.Config {
+		c.Faults.Kinds, c.Faults.Step = append(c.Faults.Kinds, "clock_step"), cacheOffset
+		return c
+	}
+	for _, c := range []struct {
+		name           string
+		skew           func(simtest.Config) simtest.Config
+		buggy, correct cacheServer
+	}{
+		{"a margin for only one clock", offsets, cacheServer{margin: cacheOffset}, cacheServer{margin: 2 * cacheOffset}},
+		{"no margin for drift", drift, cacheServer{monotonic: true}, cacheServer{monotonic: true, margin: cacheLease / 10}},
+		{"a lease by the wall clock", steps, cacheServer{}, cacheServer{monotonic: true}},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			buggy, correct := cacheOf(c.buggy), cacheOf(c.correct)
+			cfg := c.skew(configOfCache(buggy))
+			if o := firstFailure(cfg, 50, buggy.Build); o == nil || o.Findings[0].Property != "linearizable" {
+				t.Errorf("with the clients of the kit, got %v; want a stale read", o)
+			}
+			if o := firstFailure(cfg, 500, withOwnClients(buggy)); o == nil || o.Findings[0].Property != "linearizable" {
+				t.Errorf("with other clients, got %v; want a stale read", o)
+			}
+			readsLocally := func(server sim.Node) bool { return server.(*cacheServer).readsLocally() }
+			buggy.ReadsLocally, correct.ReadsLocally = readsLocally, readsLocally
+			if o := firstFailure(cfg, 50, buggy.Build); o == nil || o.Findings[0].Property != "lease-is-exclusive" {
+				t.Errorf("with ReadsLocally, got %v; want two leases", o)
+			}
+			if o := firstFailure(c.skew(configOfCache(correct)), 100, correct.Build); o != nil {
+				t.Errorf("the correct store fails:\n%v", o)
+			}
+		})
+	}
+}
