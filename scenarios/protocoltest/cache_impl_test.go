@@ -68,6 +68,7 @@ func (s *cacheServer) Step(env *sim.Env, from sim.NodeID, m sim.Message) {
 	switch m := m.(type) {
 	case sim.Boot:
 		s.env, s.data, s.written = env, map[string]string{}, map[history.ID]bool{}
+		env.Logf("booted at %d", env.Now())
 		if env.ID() != sim.Server(1) {
 			env.Arm(renewalDue{}, time.Millisecond)
 		}

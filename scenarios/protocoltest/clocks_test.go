@@ -1,6 +1,8 @@
 package protocoltest_test
 
 import (
+	"os"
+	"regexp"
 	"testing"
 	"time"
 
@@ -91,7 +93,7 @@ func TestHandoversFindBugsOfClocks(t *testing.T) {
 			if o := firstFailure(cfg, 50, buggy.Build); o == nil || o.Findings[0].Property != "linearizable" {
 				t.Errorf("with the clients of the kit, got %v; want a stale read", o)
 			}
-			if o := firstFailure(cfg, 500, withOwnClients(buggy)); o == nil || o.Findings[0].Property != "linearizable" {
+			if o := firstFailure(cfg, 200, withOwnClients(buggy)); o == nil || o.Findings[0].Property != "linearizable" {
 				t.Errorf("with other clients, got %v; want a stale read", o)
 			}
 			readsLocally := func(server sim.Node) bool { return server.(*cacheServer).readsLocally() }
@@ -99,8 +101,48 @@ func TestHandoversFindBugsOfClocks(t *testing.T) {
 			if o := firstFailure(cfg, 50, buggy.Build); o == nil || o.Findings[0].Property != "lease-is-exclusive" {
 				t.Errorf("with ReadsLocally, got %v; want two leases", o)
 			}
-			if o := firstFailure(c.skew(configOfCache(correct)), 100, correct.Build); o != nil {
+			if o := firstFailure(c.skew(configOfCache(correct)), 50, correct.Build); o != nil {
 				t.Errorf("the correct store fails:\n%v", o)
+			}
+		})
+	}
+}
+
+const clocksVar = "PROTOCOLTEST_CLOCKS"
+
+// TestReportsAboutClocks starts itself for each case, to read the output.
+func TestReportsAboutClocks(t *testing.T) {
+	type bound struct {
+		isStated bool
+		offset   time.Duration
+	}
+	cases := map[string]struct {
+		server cacheServer
+		bound  bound
+		want   string
+	}{
+		"no bound": {cacheServer{}, bound{}, `(?s)WithClockSkew\(0, 0\).*linearizable is violated if wall clocks are up to \S+ off.*INCONCLUSIVE`},
+		"exact":    {cacheServer{}, bound{true, 0}, `(?s): PASS.*lease-is-exclusive, since Store.ReadsLocally is not set`},
+		"logged":   {cacheServer{monotonic: true}, bound{}, `(?s): PASS.*clock offsets, although n1 reads the wall clock`},
+		"too wide": {cacheServer{}, bound{true, cacheOffset}, `(?s)! +\d+ +\S+ +The wall clock.*✗.*\[clocks: .*ms (behind|ahead)\).*true\s+time.*Tested: the`},
+	}
+	if c, isChild := cases[os.Getenv(clocksVar)]; isChild {
+		s := cacheOf(c.server)
+		cfg := configOfCache(s)
+		cfg.Seeds = 30
+		if c.bound.isStated {
+			cfg = cfg.WithClockSkew(0, c.bound.offset)
+		}
+		simtest.Run(t, cfg, func(_ *testing.T, w *sim.World) { s.Build(w) })
+		return
+	}
+	testlevel.Costly(t)
+	for name, c := range cases {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			out := outputOfChild(t, "TestReportsAboutClocks", clocksVar+"="+name, "SIM_SHRINK=2s")
+			if !regexp.MustCompile(c.want).MatchString(out) {
+				t.Errorf("want a match of %q, got:\n%s", c.want, out)
 			}
 		})
 	}

@@ -173,7 +173,7 @@ func TestNoUselessSystemPassesAKit(t *testing.T) {
 		for _, system := range append(slices.Sorted(maps.Keys(row.says)), "correct") {
 			t.Run(name+"/"+system, func(t *testing.T) {
 				t.Parallel()
-				out := outputOfPair(t, name+"/"+system)
+				out := outputOfChild(t, "TestNoUselessSystemPassesAKit", pairVar+"="+name+"/"+system, "SIM_SHRINK=0")
 				if system == "correct" && (doubt.MatchString(out) || !strings.Contains(out, ": PASS")) || !regexp.MustCompile(row.says[system]).MatchString(out) {
 					t.Errorf("the output does not fit the system, want %q:\n%s", row.says[system], out)
 				}
@@ -182,15 +182,16 @@ func TestNoUselessSystemPassesAKit(t *testing.T) {
 	}
 }
 
-func outputOfPair(t *testing.T, pair string) string {
+// outputOfChild runs a test of this binary with some variables.
+func outputOfChild(t *testing.T, test string, env ...string) string {
 	t.Helper()
 	self, err := os.Executable()
 	if err != nil {
 		t.Fatal(err)
 	}
-	cmd := exec.Command(self, "-test.run=^TestNoUselessSystemPassesAKit$")
+	cmd := exec.Command(self, "-test.run=^"+test+"$")
 	inherited := slices.DeleteFunc(os.Environ(), func(v string) bool { return strings.HasPrefix(v, "SIM_") })
-	cmd.Dir, cmd.Env = t.TempDir(), append(inherited, pairVar+"="+pair, "SIM_SHRINK=0")
+	cmd.Dir, cmd.Env = t.TempDir(), append(inherited, env...)
 	out, err := cmd.CombinedOutput()
 	if cmd.ProcessState == nil {
 		t.Fatal(err)

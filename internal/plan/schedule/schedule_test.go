@@ -55,7 +55,7 @@ func TestRowsOfLeadersAndLeasesDisplaceNoRecipe(t *testing.T) {
 	plain := names(Test{Kind: Replicas})
 	for test, want := range map[Test][]string{
 		{Kind: Replicas, Led: true}:    {string(IsolatedLeader)},
-		{Kind: Replicas, Skewed: true}: {string(SlowHolder)},
+		{Kind: Replicas, Skewed: true}: {string(SlowHolder), string(ClockHandovers)},
 		{Kind: Consensus}:              {string(IsolatedLeader), string(RivalCandidates), string(ShortTerms), string(LateVotes)},
 		{Kind: Consensus, Live: true}:  {string(IsolatedLeader), string(RivalCandidates), string(DivergingLogs), string(ShortTerms), string(LateVotes)},
 	} {

@@ -57,7 +57,7 @@ var tables = [...][]row{
 		{theme: SlowDisks, age: twoMinutes},
 		{theme: BriefDelays, ownBoot: true, cold: true},
 		{theme: Scenes, fast: true},
-		{theme: ClockHandovers},
+		{theme: ClockHandovers, age: oneMinute},
 	},
 	Replicas: {
 		{theme: IsolatedLeader},
@@ -77,7 +77,7 @@ var tables = [...][]row{
 		{theme: CrashesAtSyncs, ownBoot: true, cold: true},
 		{theme: Scenes, fast: true},
 		{theme: BriefDelays, age: oneMinute},
-		{theme: ClockHandovers},
+		{theme: ClockHandovers, age: oneMinute},
 	},
 	Consensus: {
 		{theme: IsolatedLeader},
@@ -99,12 +99,11 @@ var tables = [...][]row{
 		{theme: PartitionsAndSkew, ownBoot: true, fast: true},
 		{theme: MixedFaults, episodes: []Episodes{WithResets, WithLongOutage, WithEarlyOutage, WithBootInOutage}, age: oneMinute},
 		{theme: SlowHolder, fast: true},
-		{theme: ClockHandovers},
 		{theme: SlowDisks, age: twoMinutes},
 		{theme: CrashesAtSyncs, ownBoot: true, cold: true},
 		{theme: Scenes, fast: true},
 		{theme: BriefDelays, age: oneMinute},
-		{theme: ClockHandovers},
+		{theme: ClockHandovers, age: oneMinute},
 	},
 	ProbeOnly: {
 		{theme: LongDelays, episodes: []Episodes{WithResets}},

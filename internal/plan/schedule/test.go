@@ -124,7 +124,7 @@ func (t Test) table() []row {
 		case SlowHolder:
 			return !t.Skewed
 		case ClockHandovers:
-			return !t.Unsteady
+			return !t.Skewed && !t.Unsteady
 		case DivergingLogs:
 			return !t.Live
 		}

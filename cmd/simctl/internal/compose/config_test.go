@@ -32,6 +32,16 @@ func TestEachKindOfFaultHasItsLimitsOrIsRefused(t *testing.T) {
 	}
 }
 
+func TestClockSkewReplacesTheBoundOfOffsets(t *testing.T) {
+	for _, skew := range []time.Duration{0, 50 * time.Millisecond} {
+		cfg, err := configOf(&project.Project{Faults: []faults.Kind{"clock_offset", "clock_drift"}, ClockSkew: &skew})
+		m := cfg.Faults
+		if err != nil || !m.ClockSkew || m.Offset != skew || m.Allows("clock_offset") != (skew > 0) || m.DriftPPM != clockDriftPPM {
+			t.Errorf("%v: got %+v and the error %v", skew, m, err)
+		}
+	}
+}
+
 func TestTheKeysOfTheTestReachTheConfig(t *testing.T) {
 	protected := script("protected", project.Server, "sleep infinity")
 	protected.Protect = true

@@ -113,7 +113,7 @@ func TestScriptsStayInsideANarrowModel(t *testing.T) {
 	cfg := ofElectors().WithClockSkew(50_000, time.Second).Protect(sim.Server(1), sim.Client(1))
 	cfg.Faults.ClockSkew = false // only the servers
 	cfg.Faults.MaxDown, cfg.Faults.Most, cfg.Faults.MinDowntime = 1, 2*time.Second, 50*time.Millisecond
-	for _, theme := range []schedule.Theme{schedule.RivalCandidates, schedule.ShortTerms, schedule.SlowHolder} {
+	for _, theme := range []schedule.Theme{schedule.RivalCandidates, schedule.ShortTerms, schedule.SlowHolder, schedule.ClockHandovers} {
 		passesAndReplays(t, cfg, firstSeedOf(schedule.Test{Kind: schedule.Consensus, Skewed: true}, theme), electors("none", allElectors...))
 	}
 }
@@ -267,6 +267,7 @@ func TestALeaseNeedsAMarginForDrift(t *testing.T) {
 		t.Errorf("clients that trust their whole lease violate %q, want two-holders", got)
 	}
 	passesAndReplays(t, cfg, seed, trusting("750ms"))
+	passesAndReplays(t, cfg, firstSeedOf(schedule.Test{Skewed: true}, schedule.ClockHandovers), trusting("750ms"))
 }
 
 func TestAHealedClusterMustServe(t *testing.T) {

@@ -46,6 +46,8 @@ func TestRefusals(t *testing.T) {
 		{services("x-sim: {public: A}"), "x-sim.public", "want a list of variables", ""},
 		{services("x-sim: {public: [A=1]}"), "x-sim.public", "want the name of one variable", ""},
 		{services("x-sim: {crash-clients: true}"), "x-sim.crash-clients", "did you mean crash_clients?", ""},
+		{services("x-sim: {clock_skew: -1s}"), "x-sim.clock_skew", "or 0s for exact clocks", ""},
+		{services("x-sim: {clock_skew: 50}"), "x-sim.clock_skew", "want a value such as 50ms", ""},
 		{services("x-sim: {check: [kv]}"), "x-sim.check", "got a list", ""},
 		{services("x-sim: {check: }"), "x-sim.check", "got nothing", ""},
 		{services("x-sim: {check: TODO}"), "x-sim.check", "replace TODO", ""},
