@@ -65,7 +65,7 @@
 //   - With an elected leader and a liveness check, "diverging logs" follows row 2.
 //   - With clock drift or offsets, "a lease holder with a slow clock" follows row 4.
 //
-// Any test with clients and clock faults also gets two or three rows "handovers under clock skew".
+// Any test with clients and clock faults also gets three rows "handovers under clock skew".
 //
 // Later passes repeat the themes in order, and take the other series of episodes in turn. A row with episodes has a theme
 // instead if the clients cannot run again. A theme whose faults the test does not allow becomes "random patterns". Seeds

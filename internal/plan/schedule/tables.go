@@ -99,6 +99,7 @@ var tables = [...][]row{
 		{theme: PartitionsAndSkew, ownBoot: true, fast: true},
 		{theme: MixedFaults, episodes: []Episodes{WithResets, WithLongOutage, WithEarlyOutage, WithBootInOutage}, age: oneMinute},
 		{theme: SlowHolder, fast: true},
+		{theme: ClockHandovers, age: oneMinute},
 		{theme: SlowDisks, age: twoMinutes},
 		{theme: CrashesAtSyncs, ownBoot: true, cold: true},
 		{theme: Scenes, fast: true},
