@@ -134,9 +134,16 @@ func (p *script) setClocks(direction int64) {
 	for mixes := p.rand.chance(30); mixes && len(against) > 1; mixes = p.rand.chance(50) {
 		with = append(with, p.rand.take(&against))
 	}
+	mayOffset := true
 	for _, f := range slices.Concat(p.model.skewOf(sorted(with), direction), p.model.skewOf(against, -direction)) {
-		if f = p.onReaders(f); p.model.alone(Entry{Fault: f}) == nil {
-			p.plan(f, forGood)
+		f = p.onReaders(f)
+		_, isOffset := f.(ClockOffset)
+		if f.validate() != nil || p.model.alone(Entry{Fault: f}) != nil || isOffset && !mayOffset {
+			continue
+		}
+		p.plan(f, forGood)
+		if isOffset {
+			mayOffset = p.model.ClockSkew // otherwise the offsets of both sides add up
 		}
 	}
 }

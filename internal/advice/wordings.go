@@ -36,6 +36,7 @@ const (
 	// Faults.
 	AddClockOffsets
 	StateClockSkew
+	ShowClockSkew
 	AddClockDrift
 	AddClientCrashes
 	AddDroppedConnections
@@ -168,6 +169,10 @@ var wordings = [...]struct{ goTest, compose, historyFile string }{
 	StateClockSkew: {
 		goTest:  "state how far a clock may be off with Config.WithClockSkew, or that clocks are exact with WithClockSkew(0, 0)",
 		compose: "state how far a clock may be off with x-sim.clock_skew, or that clocks are exact with clock_skew: 0s",
+	},
+	ShowClockSkew: {
+		goTest:  "to see a violation that extra runs have found, pass the bound below to Config.WithClockSkew",
+		compose: "to see a violation that extra runs have found, set x-sim.clock_skew to the bound below",
 	},
 	AddClockDrift: {
 		goTest:  "see Config.WithClockSkew",

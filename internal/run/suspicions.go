@@ -29,29 +29,29 @@ var experiments = []experiment{
 
 // HasSuspicions reports whether TestSuspicions has anything to test. It is not part of the API.
 func (r *Result) HasSuspicions() bool {
-	return r.request != nil && len(r.Findings) == 0 && (r.suspectsSource() || r.request.system.Experiment != nil)
+	return r.request != nil && len(r.Findings) == 0 && r.Evidence().Memory && len(r.mistakes.Suspicions) > 0
 }
 
-func (r *Result) suspectsSource() bool { return r.Evidence().Memory && len(r.mistakes.Suspicions) > 0 }
+// Experiment is that of the run's system, if the run has passed; otherwise nil. It is not part of the API.
+func (r *Result) Experiment() func() doubt.List {
+	if r.request == nil || len(r.Findings) > 0 {
+		return nil
+	}
+	return r.request.system.Experiment
+}
 
 // SharesMemory reports whether one of those is about memory that the run has seen to change. It is not part of the API.
 func (r *Result) SharesMemory() bool {
 	return slices.ContainsFunc(r.mistakes.Suspicions, func(s source.Suspicion) bool { return s.Name == doubt.SharedMemory })
 }
 
-// TestSuspicions returns the doubt that the first telling experiment confirms, if any, and those of System.Experiment. It
-// builds the world of the run several more times. It is not part of the API.
-func (r *Result) TestSuspicions() (confirmed doubt.List) {
+// TestSuspicions returns the doubt that the first telling experiment confirms, if any. It builds the world of the run
+// several more times. It is not part of the API.
+func (r *Result) TestSuspicions() doubt.List {
 	if !r.HasSuspicions() {
 		return nil
 	}
-	if r.suspectsSource() {
-		confirmed = r.confirmSuspicions().InRun(r.Plan.Seed)
-	}
-	if experiment := r.request.system.Experiment; experiment != nil {
-		confirmed.Add(experiment()...)
-	}
-	return confirmed
+	return r.confirmSuspicions().InRun(r.Plan.Seed)
 }
 
 // TakeSuspicions gives a rerun those of the first run, which was watched more closely. It is not part of the API.

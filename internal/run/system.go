@@ -100,7 +100,7 @@ type System struct {
 	Service    Service
 	Own        bool              // a test has built it from its own nodes and properties, so each of those is meant to be exercised
 	Doubts     doubt.List        // about its settings, for every run
-	Experiment func() doubt.List // tests an assumption of the test by further runs; see Result.TestSuspicions. It may be nil.
+	Experiment func() doubt.List // tests an assumption of the test by further runs, for a run that is examined; may be nil
 	Recovery   recovery.Checks
 	Matrix     *matrix.Matrix               // nil: the faults of all seeds are random
 	NameCauses func(*Result) []matrix.Cause // of a failure of a cell

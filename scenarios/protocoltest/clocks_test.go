@@ -3,10 +3,17 @@ package protocoltest_test
 import (
 	"os"
 	"regexp"
+	"slices"
+	"strings"
 	"testing"
 	"time"
 
+	"distsim/faults"
+	"distsim/internal/advice"
+	"distsim/internal/check/witness"
 	"distsim/internal/dev/testlevel"
+	"distsim/internal/doubt"
+	"distsim/internal/run"
 	"distsim/nodes/kv"
 	"distsim/scenarios/protocoltest"
 	"distsim/sim"
@@ -108,6 +115,29 @@ func TestHandoversFindBugsOfClocks(t *testing.T) {
 	}
 }
 
+// simctl test runs the seeds of a Compose project in this way.
+func TestSimctlDoubtsExactClocksToo(t *testing.T) {
+	s := cacheOf(cacheServer{})
+	test, err := simtest.ForSimctl(configOfCache(s), s.Build, advice.Compose)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var doubts doubt.List
+	for seed := uint64(1); seed <= 10; seed++ {
+		r, err := test.Run(faults.Plan{Version: faults.Version, Seed: seed}, run.Options{Witnesses: witness.New()})
+		if err != nil {
+			t.Fatal(err)
+		}
+		doubts.Add(r.Coverage.Doubts...)
+	}
+	namesTheKey := func(d doubt.Doubt) bool {
+		return d.Name == doubt.ExactClocks && strings.Contains(d.Remedy, "x-sim.clock_skew")
+	}
+	if !slices.ContainsFunc(doubts, namesTheKey) {
+		t.Errorf("got the doubts %v", doubts)
+	}
+}
+
 const clocksVar = "PROTOCOLTEST_CLOCKS"
 
 // TestReportsAboutClocks starts itself for each case, to read the output.
@@ -121,7 +151,8 @@ func TestReportsAboutClocks(t *testing.T) {
 		bound  bound
 		want   string
 	}{
-		"no bound": {cacheServer{}, bound{}, `(?s)WithClockSkew\(0, 0\).*linearizable is violated if wall clocks are up to \S+ off.*INCONCLUSIVE`},
+		"no bound": {cacheServer{}, bound{}, `(?s)WithClockSkew\(0, 0\).*linearizable is violated under a bound of \S+ for wall clocks.*INCONCLUSIVE`},
+		"parallel": {cacheServer{}, bound{}, `(?s)"exact-clocks".*INCONCLUSIVE`},
 		"exact":    {cacheServer{}, bound{true, 0}, `(?s): PASS.*lease-is-exclusive, since Store.ReadsLocally is not set`},
 		"logged":   {cacheServer{monotonic: true}, bound{}, `(?s): PASS.*clock offsets, although n1 reads the wall clock`},
 		"too wide": {cacheServer{}, bound{true, cacheOffset}, `(?s)! +\d+ +\S+ +The wall clock.*✗.*\[clocks: .*ms (behind|ahead)\).*true\s+time.*Tested: the`},
@@ -129,7 +160,7 @@ func TestReportsAboutClocks(t *testing.T) {
 	if c, isChild := cases[os.Getenv(clocksVar)]; isChild {
 		s := cacheOf(c.server)
 		cfg := configOfCache(s)
-		cfg.Seeds = 30
+		cfg.Seeds, cfg.Parallel = 30, os.Getenv(clocksVar) == "parallel"
 		if c.bound.isStated {
 			cfg = cfg.WithClockSkew(0, c.bound.offset)
 		}

@@ -13,7 +13,7 @@ import (
 )
 
 // A test that states no bound for its clocks claims that they are exact, perhaps without knowing. If its nodes read the wall
-// clock, some passing seeds run again with skew. Only a violation that needs the skew raises a doubt.
+// clock, some passing seeds run again with skew. Only a violation there raises a doubt.
 
 // statesClocks reports whether the test has said how wrong a wall clock may be.
 func (c resolved) statesClocks() bool {
@@ -56,11 +56,12 @@ func (c resolved) trySkew(plan faults.Plan, build func(w *sim.World)) doubt.List
 	return doubt.List{c.doubtOfSkew(result.Headline().Property, offset, control.Verdict().Broken())}.InRun(plan.Seed)
 }
 
+// doubtOfSkew says how to see the violation. One that needs no skew must not be dismissed by stating exact clocks.
 func (c resolved) doubtOfSkew(property string, offset time.Duration, failsAnyway bool) doubt.Doubt {
 	if failsAnyway {
-		return doubt.New(doubt.Note, advice.StateClockSkew.For(c.audience),
-			"an extra run with wall clocks that are up to %v off violates %s, but its other faults are enough for a violation", offset, property)
+		return doubt.New(doubt.ExactClocks, advice.ShowClockSkew.For(c.audience),
+			"%s is violated under a bound of %v for wall clocks, and the other faults of that run are enough for a violation", property, offset)
 	}
 	return doubt.New(doubt.ExactClocks, advice.StateClockSkew.For(c.audience),
-		"%s is violated if wall clocks are up to %v off, and the test states no bound for them", property, offset)
+		"%s is violated under a bound of %v for wall clocks, and the test states none", property, offset)
 }

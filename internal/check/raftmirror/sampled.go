@@ -83,8 +83,8 @@ func (g *Sampled) Service(timeout time.Duration) []sim.Invariant {
 		}
 		if s.role != role.Leader && state.Printed && time.Duration(w.Now())-state.At > commitTimeouts/2*timeout {
 			const stale = "followers-commit, since a follower that is behind has not printed its state again; print it periodically"
-			if s.commit < g.commit && !slices.Contains(settings.Of(w).Unchecked, stale) {
-				g.cannotCheck(stale)
+			if s.commit < g.commit {
+				g.cannotCheckOnce(stale)
 			}
 			return sim.Replica{}, false
 		}

@@ -108,6 +108,7 @@ func TestStories(t *testing.T) {
 		{"terms from 0, seen late", logs, `n2 false 1 0 [0]; n3 false 1 2 [0,0]`, "the logs, since term 0"},
 		{"lease after an election", leases, `n1 true 1 9; n2 true 2 9; n1 true 1 3`, "lease-is-exclusive"},
 		{"lease not seen to end", leases, `n1 true 1 9; n2 true 2 9; n2 true 2 8`, ""},
+		{"lease of a follower", leases, `n1 true 1 9; n2 true 2 9; n1 false 1 3`, ""},
 		{"lease over", leases, `n1 true 1 9; n2 true 2 9; n1 true 1 -4`, ""},
 		{"lease as a word", leases, `n1 true 1 "yes"`, `the field "readLease" has yes`},
 		{"text for a number", votes, `n1 false "x" 0`, `the field "term" has x`},

@@ -15,7 +15,6 @@ import (
 	"distsim/internal/plan/faultkind"
 	"distsim/internal/text/phrase"
 	"distsim/sim"
-	"distsim/sim/history/ops"
 )
 
 // addFaults has a row for each needed fault, and rows for its effects.
@@ -301,52 +300,4 @@ func (b *builder) message(r *sim.Record) string {
 	const longest = 80
 	got := encoding.ReplaceAllString(b.values.Steps[r.Seq].Got, "}")
 	return phrase.WithFields(b.typeOf(r), values.Shorten(cmp.Or(got, r.Text), longest))
-}
-
-// skew says by how much a fault makes a clock wrong; "" for any other.
-func (b *builder) skew(f *faultindex.Fault) string {
-	if !f.OnClock() || f.Kind == "clock_freeze" || len(f.Nodes) != 1 {
-		return ""
-	}
-	if namesAmount := strings.ContainsAny(strings.ReplaceAll(f.Words, f.Nodes[0].String(), ""), "0123456789"); namesAmount {
-		return ""
-	}
-	_, end := b.clocks.Effects(f.Fault)
-	return b.clocks.Read(f.Nodes[0], end, f.BeganAt).Label()
-}
-
-// clocksAt has the true time of a step, and the clocks of the outline's faults and of the violation, if such a fault still makes any wrong.
-func (b *builder) clocksAt(s story.Step) string {
-	const most = 4
-	nodes := b.faults.Where(b.needs.names).Where((*faultindex.Fault).OnClock).Nodes()
-	wrong := func(node sim.NodeID) bool { return !b.clocks.Read(node, s.Record, sim.Time(s.AtNS)).Exact() }
-	if !slices.ContainsFunc(nodes, wrong) {
-		return ""
-	}
-	var readings []string
-	for _, node := range append(nodes, b.timekeepers(nodes)...) {
-		text := node.String() + " " + b.clocks.Describe(b.clocks.Read(node, s.Record, sim.Time(s.AtNS)))
-		if len(readings) < most && !slices.Contains(readings, text) {
-			readings = append(readings, text)
-		}
-	}
-	return b.names.In(strings.Join(readings, ", ")) + "; true time " + b.clocks.True(sim.Time(s.AtNS))
-}
-
-// timekeepers are the nodes of the violation whose clocks may disagree with some skewed ones. The servers that have answered
-// its operations stand in for their clients, unless those hold locks or have a skewed clock among them.
-func (b *builder) timekeepers(skewed []sim.NodeID) (servers []sim.NodeID) {
-	for _, op := range b.finding.Ops {
-		_, isLock := op.Input.(ops.Lock)
-		if isLock || slices.ContainsFunc(skewed, sim.NodeID.IsClient) {
-			return b.finding.Nodes
-		}
-		if r := b.trace.At(op.Returned); r != nil && b.trace.At(r.Cause) != nil && b.trace.At(r.Cause).Peer.IsServer() {
-			servers = append(servers, b.trace.At(r.Cause).Peer)
-		}
-	}
-	if servers == nil {
-		return b.finding.Nodes
-	}
-	return servers
 }

@@ -13,6 +13,7 @@
 //   - needed.go: the reruns that test which faults are needed
 //   - stop.go: the rerun that tests whether it matters that the liveness check stops servers
 //   - faults.go: the rows of faults and of their effects
+//   - clocks.go: the readings of skewed clocks
 //   - crashes.go: the rows of the last messages before crashes
 //   - events.go: the rows of leaders, operations and earlier violations
 //   - states.go, snapshots.go: the rows of changes of state
@@ -142,14 +143,16 @@ func (b *builder) steps() []story.Step {
 		steps[i].Note = joined(steps[i].Note+b.sentBeforeCrash(steps[i]), b.origin(steps[i]))
 	}
 	end := b.end()
-	if b.needs.tested {
-		end.Clocks = b.clocksAt(end)
-	}
 	if r := b.trace.At(end.Record); b.teller.Belated(r.Seq) && b.finding.Verdict != checker.Stalled && !b.packets {
 		end.Note = joined(end.Note, b.journey(r))
 	}
 	end.Note = cmp.Or(joined(end.Note, b.lag()), b.lastChanges())
-	return append(steps, end)
+	steps = append(steps, end)
+	if b.needs.tested {
+		steps[len(steps)-1].Clocks = "" // the summary has guessed
+		b.showClocks(steps)
+	}
+	return steps
 }
 
 // add makes a row of a record. The note may be empty. It replaces the IDs of nodes by their names, and prints wall-clock times.

@@ -48,7 +48,7 @@ type Share struct {
 	Clients uint64 // if they do not; mostly clients then run the protocol, and no server leads
 }
 
-// HandlerTable has the rows of simtest.Standard. testdata/results/search.md records how the shares were chosen.
+// HandlerTable has the rows of simtest.Standard. testdata/results/search.md and clocks.md record what they find.
 var HandlerTable = []Share{
 	{Row{Planner: PlainScenes}, 16, 14},
 	{Row{Planner: PlainScenes, SpacesCrashes: true}, 6, 4},
