@@ -187,7 +187,7 @@ func (c Config) Protect(servers ...sim.NodeID) Config {
 // A zero argument turns that fault off.
 //
 // The limits apply to each clock, so two clocks can differ by twice as much. Many seeds use this largest difference.
-// About one in five also has a network that is far faster than the bounds, and takes the lease or the lead from one node
+// About one in six also has a network that is far faster than the bounds, and takes the lease or the lead from one node
 // after another, right after a write.
 //
 // WithClockSkew(0, 0) states that clocks are exact. Without any statement, a test is inconclusive if its nodes read the

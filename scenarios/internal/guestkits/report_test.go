@@ -9,7 +9,7 @@ import (
 	"distsim/internal/describe/story"
 	"distsim/internal/dev/reporttest"
 	"distsim/internal/explain/counterfactual"
-	"distsim/internal/plan/schedule"
+	"distsim/internal/plan/planfile"
 	"distsim/internal/report/analysis"
 	"distsim/internal/run"
 	"distsim/internal/shrink/reduce"
@@ -28,25 +28,17 @@ func TestTheAnalysisOfTwoHoldersIsBrief(t *testing.T) {
 		}
 		return o.Result, nil
 	}}
-	var seeds []int // whose faults aim at the clock of a holder
-	for seed := 1; len(seeds) < 25; seed++ {
-		if theme := (schedule.Test{Skewed: true}).Recipe(uint64(seed)).Theme; theme == schedule.SlowHolder || theme == schedule.ClockHandovers {
-			seeds = append(seeds, seed)
-		}
+	plan, err := planfile.Read("testdata/two-holders.yaml") // few seeds have a step after their violation
+	if err != nil {
+		t.Fatal(err)
 	}
-	var f *analysis.Failure
-	var end int64
-	goesOn := func(s story.Step) bool { return s.AtNS > end }
-	for ; f == nil || !slices.ContainsFunc(f.Small.Stories()[0].Steps, goesOn); seeds = seeds[1:] {
-		if len(seeds) == 0 {
-			t.Fatal("no run has a step after its violation, so this tests nothing")
-		}
-		plan := try(t, k.Config(), seeds[0], k.Build).Plan
-		plan.Quotas = []faults.Quota{{Client: 1, Ops: 3}, {Client: 2, Ops: 3}, {Client: 3, Ops: 3}}
-		plan.Faults = slices.DeleteFunc(plan.Faults, func(e faults.Entry) bool { return e.Fault.Kind() == "clock_offset" })
-		if explained, err := reporttest.Analyze(subject, plan, analysis.Options{Property: "one-holder", Explain: true, Budget: analysis.Budget{Later: 1}}); err == nil {
-			f, end = explained, explained.Why.Steps[len(explained.Why.Steps)-1].AtNS
-		}
+	f, err := reporttest.Analyze(subject, plan, analysis.Options{Property: "one-holder", Explain: true, Budget: analysis.Budget{Later: 1}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	end := f.Why.Steps[len(f.Why.Steps)-1].AtNS
+	if !slices.ContainsFunc(f.Small.Stories()[0].Steps, func(s story.Step) bool { return s.AtNS > end }) {
+		t.Fatal("the run has no step after its violation, so this tests nothing")
 	}
 	if slices.ContainsFunc(f.Why.Steps, func(s counterfactual.Step) bool { return s.AtNS > end && !s.Fault }) {
 		t.Errorf("a step follows the violation:\n%s", text(f.Why))

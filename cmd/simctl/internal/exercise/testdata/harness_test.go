@@ -24,6 +24,7 @@ func runAllSeeds(t *testing.T, cfg simtest.Config, build func(w *sim.World)) {
 	}
 	defer func() { earlierTestFailed = t.Failed() }()
 	cfg.Hang = 10 * time.Second
+	cfg.Accept = append(cfg.Accept, "exact-clocks") // an exercise about clocks has its own tests for them
 	simtest.Run(t, cfg, func(_ *testing.T, w *sim.World) { build(w) })
 }
 
