@@ -290,12 +290,20 @@ func (in *Installed) RunLongFaults(m Model) bool {
 	return ok
 }
 
-// endOpen heals the faults that would last until the next scene, since there is none.
+// endOpen heals the faults that would last until the next scene, since there is none. Long ones end last, because a replay
+// waits only for those.
 func (s *scenes) endOpen() bool {
 	s.at, s.todo = (s.w.Now()/tick+1)*tick, nil
+	var long []action
 	for _, o := range s.open {
-		s.todo = append(s.todo, action{end: o.index})
+		switch {
+		case s.isLong(o):
+			long = append(long, action{end: o.index})
+		case o.ages() || !s.isStaged(): // the clock faults of a script last for the whole phase
+			s.todo = append(s.todo, action{end: o.index})
+		}
 	}
+	s.todo = append(s.todo, long...)
 	ok := true
 	for ok && len(s.todo) > 0 {
 		ok = s.act(func() bool { return true })

@@ -142,8 +142,9 @@ func (s *scenes) restartInGroups(ids []sim.NodeID, longest time.Duration, free b
 
 // hasLongAbsence reports whether a member has been away for longer than the model's Most. A replay lets such a fault heal
 // before it ends the fault phase, so the seed must do the same.
-func (s *scenes) hasLongAbsence() bool {
+func (s *scenes) hasLongAbsence() bool { return s.isStaged() && slices.ContainsFunc(s.open, s.isLong) }
+
+func (s *scenes) isLong(o openFault) bool {
 	_, most := s.model.lengths()
-	isLong := func(o openFault) bool { return s.w.Now()-s.in.entries[o.index].At >= sim.Time(most) }
-	return s.isStaged() && slices.ContainsFunc(s.open, isLong)
+	return o.ages() && s.w.Now()-s.in.entries[o.index].At >= sim.Time(most)
 }

@@ -1,6 +1,7 @@
 package protocoltest_test
 
 import (
+	"errors"
 	"os"
 	"regexp"
 	"slices"
@@ -112,6 +113,31 @@ func TestHandoversFindBugsOfClocks(t *testing.T) {
 				t.Errorf("the correct store fails:\n%v", o)
 			}
 		})
+	}
+}
+
+func TestHandoversReplayWithinTheirModel(t *testing.T) {
+	s := cacheOf(cacheServer{monotonic: true, margin: cacheLease / 10})
+	wide := configOfCache(s).WithClockSkew(cacheDrift, cacheOffset)
+	narrow := wide
+	narrow.Faults.ClockSkew, narrow.Faults.MaxDown, narrow.Faults.Most, narrow.Faults.MinDowntime = false, 1, time.Second, 50*time.Millisecond
+	for _, cfg := range []simtest.Config{wide, narrow} {
+		for _, build := range []func(*sim.World){s.Build, withOwnClients(s)} {
+			test, err := simtest.ForSimctl(cfg, build, advice.GoTest)
+			if err != nil {
+				t.Fatal(err)
+			}
+			for seed := range uint64(testlevel.Size(20, 250)) {
+				first, err := test.Run(faults.Plan{Version: faults.Version, Seed: seed + 1}, run.Options{})
+				if err != nil {
+					t.Fatal(err)
+				}
+				again, err := test.Run(first.Plan, run.Options{})
+				if err != nil || again.Hash != first.Hash || again.OutsideModel != nil {
+					t.Fatalf("seed %d, with Most %v and %v: the plan gives another run, or leaves the model: %v", seed+1, cfg.Faults.Most, first.Plan.Params, errors.Join(err, again.OutsideModel))
+				}
+			}
+		}
 	}
 }
 

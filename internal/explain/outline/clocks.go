@@ -37,13 +37,13 @@ func (b *builder) showClocks(steps []story.Step) {
 	}
 }
 
-// readings has the clocks of the violation's nodes at a step, those skewed ones that read otherwise, and the true time.
+// readings has the clocks of the timekeepers at a step, those of skewed or involved nodes that read otherwise, and the true time.
 func (b *builder) readings(s story.Step, skewed []sim.NodeID) string {
 	const most = 4
 	var texts []string
 	var shown []wallclock.Reading
 	parties := b.timekeepers(skewed)
-	for i, node := range slices.Concat(parties, skewed) {
+	for i, node := range slices.Concat(parties, skewed, b.finding.Nodes) {
 		reading := b.clocks.Read(node, s.Record, sim.Time(s.AtNS))
 		text := node.String() + " " + b.clocks.Describe(reading)
 		isNews := i < len(parties) || !slices.Contains(shown, reading)
