@@ -74,5 +74,9 @@ func (b *builder) timekeepers(skewed []sim.NodeID) (nodes []sim.NodeID) {
 			nodes = append(nodes, id)
 		}
 	}
-	return append(nodes, b.finding.Nodes...)
+	nodes = append(nodes, b.finding.Nodes...)
+	if step := b.trace.At(b.end().Record); step != nil && step.Kind == sim.KindDeliver && slices.Contains(skewed, step.Peer) {
+		nodes = append(nodes, step.Peer) // its message may have a timestamp
+	}
+	return nodes
 }
