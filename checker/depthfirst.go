@@ -38,14 +38,16 @@ type descent struct {
 	dead     deadEnds
 	window   []int32 // the result of candidates; empty once an answered operation has moved
 	urgent   int32   // likewise
+	last     int32   // the operation that has completed a legal order
 }
 
 // task is an operation that wants a place.
 type task struct {
 	in, out    any
 	from, to   uint64
-	looks      bool // it changes no state, though it may tell more about one
-	comparable bool // in and out can be compared with ==
+	index      int32 // in the view
+	looks      bool  // it changes no state, though it may tell more about one
+	comparable bool  // in and out can be compared with ==
 	placed     bool
 	twin       int32 // the next doubtful one with the same input; 0: none
 }
@@ -76,17 +78,25 @@ const spareSlots = 4
 
 // byDescent searches within so many steps of the specification.
 func (s completeSpec) byDescent(view []history.Op, limit allowance) finding {
+	return s.newDescent(view, limit).decide()
+}
+
+func (s completeSpec) newDescent(view []history.Op, limit allowance) *descent {
 	d := &descent{spec: s, limit: limit, slots: s.start(len(view) + spareSlots),
 		dead:     deadEnds{hashed: s.Hash != nil || plain(s.types.state), seed: maphash.MakeSeed()},
 		answered: make([]task, 0, len(view)), path: make([]turn, 0, len(view)), choices: make([]choice, 0, len(view))}
 	d.load(view)
 	d.pending = newUnplaced(len(d.answered))
 	d.findTwins()
+	return d
+}
+
+func (d *descent) decide() finding {
 	found := d.run()
 	f := finding{verdict: Violated, steps: d.steps, reach: d.reach, depth: d.deepest, full: d.full, stuck: d.stuck}
 	f.work = d.steps + d.compared/comparisonsPerStep
 	if d.broken && !d.full {
-		f.steps = max(f.steps, limit.steps) // comparisons may have used it up
+		f.steps = max(f.steps, d.limit.steps) // comparisons may have used it up
 	}
 	switch {
 	case found:
@@ -97,12 +107,23 @@ func (s completeSpec) byDescent(view []history.Op, limit allowance) finding {
 	return f
 }
 
+// order is the legal one that the search has found, as indexes of the view.
+func (d *descent) order() (indexes []int) {
+	if len(d.answered) == 0 {
+		return nil
+	}
+	for _, at := range d.path[1:] {
+		indexes = append(indexes, int(d.task(at.taken).index))
+	}
+	return append(indexes, int(d.task(d.last).index))
+}
+
 // load makes tasks of the operations that can influence an answer.
 func (d *descent) load(view []history.Op) {
 	matters, always := d.spec.mattering(view), plain(d.spec.types.input) && plain(d.spec.types.output)
 	for i := range view {
 		o := &view[i]
-		t := task{in: o.Input, from: o.Invoked, to: math.MaxUint64, looks: d.spec.ReadOnly(o.Input)}
+		t := task{index: int32(i), in: o.Input, from: o.Invoked, to: math.MaxUint64, looks: d.spec.ReadOnly(o.Input)}
 		t.comparable = always || canCompare(o.Input) && canCompare(o.Output)
 		if o.Outcome == history.OK {
 			t.out, t.to = o.Output, o.Returned
@@ -175,6 +196,7 @@ func (d *descent) run() bool {
 		}
 		d.place(c.task)
 		if d.pending.len == 0 {
+			d.last = c.task
 			return true
 		}
 		if d.isDead(c.state) {

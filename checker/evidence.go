@@ -8,6 +8,7 @@ import (
 
 	"distsim/checker/internal/gallop"
 	"distsim/internal/check/falsified"
+	"distsim/internal/evidence"
 	"distsim/internal/text/english"
 	"distsim/sim/history"
 )
@@ -97,7 +98,7 @@ const whateverOthers = ", whatever the others returned"
 func (q *inquiry) generalExplanation(culprit history.Op, others []history.Op) Explanation {
 	n := len(q.view(culprit.Returned, nil))
 	e := Explanation{
-		Anomaly: "unexplainable answer",
+		Anomaly: evidence.Unexplainable,
 		Ops:     append([]history.Op{culprit}, others...),
 	}
 	start := fmt.Sprintf("no order of the %d operations on %s up to %v explains its result, %s -> %v",

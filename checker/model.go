@@ -120,7 +120,9 @@ func (p *modelPart) check(budget Budget) Result {
 	}
 	r.Detail = strings.TrimSuffix(r.Detail, whateverOthers) // only their real outputs were tried
 	if r.Verdict == Violated {
-		r.Detail += p.assumption()
+		assumption := p.assumption() // first, since a further search changes the notes
+		p.addState(&r)
+		r.Detail += assumption
 	}
 	if d := r.Evidence.Doubt; r.Verdict == Holds && (d == nil || d == needsEqual) {
 		r.Evidence.Doubt = cmp.Or(p.blindSpot(), d)

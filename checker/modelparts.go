@@ -31,7 +31,7 @@ func (m *userModel) partitions() (parts []*modelPart) {
 	slices.SortFunc(parts, func(a, b *modelPart) int { return slices.CompareFunc(a.ops, b.ops, compareCalls) })
 	if len(parts) > 1 {
 		for i, p := range parts {
-			p.key = fmt.Sprint("partition ", i+1)
+			p.key = fmt.Sprint("object ", i+1)
 		}
 	}
 	return parts

@@ -118,5 +118,8 @@ func (x Exit) String() string {
 	return fmt.Sprintf("%s exited with status %d", x.Program, x.Status)
 }
 
+// Unexplainable is the anomaly of a history that is not linearizable, if its specification has no name for it.
+const Unexplainable = "unexplainable answer"
+
 // StormProperty is violated by a run whose messages multiply.
 const StormProperty = "message-storm"

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"distsim/checker"
+	"distsim/internal/evidence"
 	"distsim/internal/lazyregexp"
 	"distsim/internal/run"
 )
@@ -13,14 +14,18 @@ import (
 // narrowIn is the narrower name of a finding of a run. It is the same with and without records.
 func narrowIn(r *run.Result, f *run.Finding) string { return Narrow(f, nodeNames(r)) }
 
-// isNamed reports whether a finding of a run has a narrower name. Earlier releases left the anomaly of a user's checker out of it.
+// isNamed reports whether a finding of a run has a narrower name. The plans of earlier releases have names without the
+// anomaly of a user's checker, and without the fact of a Porcupine model.
 func isNamed(r *run.Result, f *run.Finding, name string) bool {
 	if now := narrowIn(r, f); now == name || hasMoreMasks(now, name) {
 		return true
 	}
 	plain := *f
 	plain.Evidence.OwnAnomaly = ""
-	return f.Evidence.OwnAnomaly != "" && narrowIn(r, &plain) == name
+	if plain.Evidence.Anomaly == evidence.Unexplainable {
+		plain.Evidence.Fact = ""
+	}
+	return narrowIn(r, &plain) == name
 }
 
 // Current gives the names that a plan has recorded as a run has them now. One that the run lacks stays as it is.

@@ -1,0 +1,151 @@
+package checker
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"distsim/internal/check/falsified"
+	"distsim/internal/lazyregexp"
+	"distsim/sim/history"
+)
+
+// A model says only that it rejects an answer. So a violation also shows the model's state after the other operations,
+// and asks the model whether a common mistake would explain the answer: an old state, or an effect that is repeated.
+
+// A transition is an operation in a legal order, with the states around it.
+type transition struct {
+	op            history.Op
+	before, after any
+}
+
+// addState completes a violation. Its fact tells the causes of failures apart.
+func (p *modelPart) addState(r *Result) {
+	if falsified.Is(p.model.h) { // no report shows it
+		return
+	}
+	m, culprit := p.model, r.Ops[0]
+	call := culprit.Input.(modelCall)
+	r.Evidence.Fact = r.Anomaly + " to " + call.verb()
+	order, state, found := p.legalOrder(culprit.Returned - 1)
+	if !found || m.allows(state, call) {
+		return
+	}
+	mention := func(o history.Op) string {
+		if slices.ContainsFunc(r.Ops, func(listed history.Op) bool { return listed.ID == o.ID }) {
+			return o.ID.String()
+		}
+		r.Ops = append(slices.Clip(r.Ops), o)
+		return o.String()
+	}
+	changes := slices.DeleteFunc(slices.Clone(order), func(t transition) bool { return m.equal(t.before, t.after) })
+	if len(changes) == 0 {
+		r.Detail += "; the model still has its first state, " + m.stateText(state)
+	} else {
+		r.Detail += fmt.Sprintf("; after %s, the model has the state %s", mention(changes[len(changes)-1].op), m.stateText(state))
+	}
+	if o, found := m.outdatedBy(changes, call); found {
+		r.Detail += "; the result would be right before " + mention(o)
+		r.Evidence.Fact = "stale answer to " + call.verb()
+	} else if o, found := m.repeated(order, culprit, state); found {
+		r.Detail += "; the result would be right after one more effect of " + mention(o)
+		r.Evidence.Fact = "answer as if an operation took effect twice"
+	}
+}
+
+// legalOrder is one of the operations that have returned by a moment, with the state after it.
+func (p *modelPart) legalOrder(until uint64) (order []transition, state any, found bool) {
+	s, _ := withDefaults(erase(p.spec())) // it has all that is required
+	view := (&inquiry{spec: s, ops: p.ops}).view(until, nil)
+	search := s.newDescent(view, allowance{steps: int64(attemptBudget), perOp: stepsPerOp})
+	f := search.decide()
+	p.model.work += f.work
+	if f.verdict != Holds {
+		return nil, nil, false
+	}
+	whole := make(map[history.ID]history.Op, len(p.ops)) // the view lacks the later answers
+	for _, o := range p.ops {
+		whole[o.ID] = o
+	}
+	state = p.model.initial()
+	for _, i := range search.order() {
+		next, _ := p.step(state, view[i].Input.(modelCall), modelOutput{}, false)
+		order, state = append(order, transition{whole[view[i].ID], state, next}), next
+	}
+	return order, state, true
+}
+
+func (m *userModel) allows(state any, c modelCall) bool {
+	_, ok := m.step(state, c)
+	return ok
+}
+
+// outdatedBy returns the latest change before which the model accepts a call.
+func (m *userModel) outdatedBy(changes []transition, c modelCall) (_ history.Op, found bool) {
+	for _, t := range slices.Backward(changes) {
+		if m.allows(t.before, c) {
+			return t.op, true
+		}
+	}
+	return history.Op{}, false
+}
+
+// repeated returns the culprit or a recent operation, if the model accepts the culprit after a further effect of that.
+// The history has no such steps, so they are probes.
+func (m *userModel) repeated(order []transition, culprit history.Op, state any) (_ history.Op, found bool) {
+	const recent = 8
+	candidates := []history.Op{culprit}
+	for _, t := range slices.Backward(order[max(len(order)-recent, 0):]) {
+		candidates = append(candidates, t.op)
+	}
+	rejected := culprit.Input.(modelCall)
+	for _, o := range candidates {
+		c := o.Input.(modelCall)
+		for _, out := range []any{c.out, m.unknown} {
+			if next, ok := m.probe(state, c.in, out); ok && m.accepts(next, rejected.in, rejected.out) {
+				return o, true
+			}
+		}
+	}
+	return history.Op{}, false
+}
+
+var (
+	firstWord = lazyregexp.New(`^[\pL_]+`)
+	address   = lazyregexp.New(`0x[\da-f]{9,}`) // it differs between runs
+)
+
+// verb is the first word of a call, which names its kind.
+func (c modelCall) verb() string { return cmp.Or(firstWord.FindString(c.String()), "an operation") }
+
+// stateText describes a state in the model's words, if it has any. A set of states is a list of alternatives.
+func (m *userModel) stateText(state any) string {
+	const longest = 160
+	defer m.blame("DescribeState", nil)
+	text := fmt.Sprintf("%+v", state)
+	switch {
+	case m.DescribeState == nil:
+	case m.powerSet:
+		text = m.alternatives(state.([]any))
+	default:
+		text = m.DescribeState(state)
+	}
+	runes := []rune(address.ReplaceAllString(text, "…"))
+	if len(runes) > longest {
+		return string(runes[:longest]) + "…"
+	}
+	return string(runes)
+}
+
+// alternatives undoes what ToModel adds: braces around the set, and a default that omits the names of fields.
+func (m *userModel) alternatives(states []any) string {
+	texts := make([]string, len(states))
+	for i, s := range states {
+		texts[i] = strings.TrimSuffix(strings.TrimPrefix(m.DescribeState([]any{s}), "{"), "}")
+		if texts[i] == fmt.Sprint(s) {
+			texts[i] = fmt.Sprintf("%+v", s)
+		}
+	}
+	return strings.Join(texts, " or ")
+}
