@@ -23,6 +23,8 @@ type cluster struct {
 
 	repliers sim.PerNode[sim.NodeID] // by client: the server that has last sent it data
 	askedAt  sim.PerNode[sim.Time]   // by server: when a client has last sent it data
+	syncs    sim.PerNode[uint64]     // by server
+	syncedAt sim.Time                // when one of those has last grown
 	open     []int                   // operations, as indexes of the history
 	cursor   int                     // the operations before it are in open, or have ended
 	results  []result                // in the order of their ends
@@ -85,6 +87,9 @@ func hasNews(m sim.Message) bool {
 }
 
 func (c *cluster) stepped(w *sim.World, id sim.NodeID) {
+	if id.IsServer() && w.Syncs(id) != *c.syncs.Of(id) {
+		*c.syncs.Of(id), c.syncedAt = w.Syncs(id), w.Now()
+	}
 	if !id.IsClient() {
 		return
 	}

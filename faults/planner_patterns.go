@@ -140,7 +140,7 @@ func (s *scenes) outlasting() time.Duration {
 // restartEntry is a crash of some servers, mostly a short one that loses all unsynced writes.
 func (s *scenes) restartEntry(ids ...sim.NodeID) Entry {
 	f := s.crash(ids...).(Crash)
-	first := s.script != nil && !s.script.repeats
+	first := s.script != nil && !s.script.repeats && !s.once
 	if (s.rand.chance(50) || first) && slices.Contains(s.model.crashModels(), sim.LoseAll) {
 		f.Model = sim.LoseAll
 	}

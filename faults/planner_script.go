@@ -12,7 +12,8 @@ import (
 )
 
 // A script repeats a few stages, each of which is a scene that ends when the guests have reacted to it: a server has won
-// an election, or has acknowledged a write. planner_elections.go, planner_leases.go and planner_handovers.go have the stages.
+// an election, or has acknowledged a write. planner_elections.go, planner_leases.go, planner_handovers.go and
+// planner_short.go have the stages.
 type script struct {
 	*scenes
 	cluster *cluster
@@ -29,7 +30,8 @@ type script struct {
 	deposed []sim.NodeID // were away before those, and still are
 	wait    []sim.NodeID // the clients that are held back
 
-	turn handover // only for planner_handovers.go
+	turn    handover // only for planner_handovers.go
+	lasting []Fault  // only for planner_short.go: the faults that last until its end
 }
 
 // A stage plans the faults of one scene, and calls until. An excerpt plays stages in any order.
@@ -44,6 +46,9 @@ func (s *scenes) startScript() {
 	}
 	s.steps.left = math.MaxInt
 	p.serve()
+	if s.once { // its first stage does the waiting
+		p.lastFor(0)
+	}
 	s.w.AddInvariant(sim.Observe(func(_ *sim.World, id sim.NodeID) {
 		if id != 0 && len(s.todo) == 0 && !s.in.over && p.done() {
 			s.steps.left = 0

@@ -54,7 +54,7 @@ func (x situation) possible(m Model) bool {
 func (s *scenes) next() {
 	s.at = (s.w.Now()/tick + 1) * tick
 	s.begun = append(s.begun, s.at)
-	s.spent = s.events > 0 && s.w.Events() >= s.events
+	s.spent = s.events > 0 && s.w.Events() >= s.events || s.once && len(s.begun) > len(s.stages)
 	n, last := len(s.begun), s.playedAll()
 	if s.excerpt != nil && !last {
 		n = s.excerpt.Scenes[n-1]

@@ -48,6 +48,7 @@ type style struct {
 	sequence *sequence // in place of situations and patterns; nil: none
 	stages   []stage   // of a script, likewise
 	delays   bool      // its cuts hold messages back, which then arrive late, instead of losing them
+	once     bool      // its stages are played once, and no timed faults accompany them
 	ownSkew  bool      // it has the only faults of clocks
 
 	rounds *roundStyle // nil: its scenes are no rounds
@@ -83,6 +84,10 @@ func drawStyle(m Model, w *sim.World, seed uint64) (st style, ok bool) {
 	st.drawLength(m, seed)
 	if settings.Of(w).Handovers && m.Scenes && m.Servers > 0 {
 		st.useHandovers(m, w)
+		return st, true
+	}
+	if settings.Of(w).Short && m.Scenes && m.Servers > 0 {
+		st.useShortRun(m)
 		return st, true
 	}
 	if row := m.Rounds.Table.Row(seed); row.Planner != "" && m.Servers > 0 && w.Internals().Takes().Orders {
@@ -219,6 +224,9 @@ func (st *style) background(m Model, w *sim.World, chaos time.Duration) []Entry 
 		return st.unreliableNetwork(m, w, chaos)
 	}
 	plan := []Entry{}
+	if st.once {
+		return plan
+	}
 	if st.weather > 0 && st.stages == nil {
 		m.Kinds = slices.DeleteFunc(slices.Clone(m.Kinds), func(k Kind) bool { return !faultkind.Is(k, faultkind.Background) })
 		m.Moments, m.ClientMoments = nil, nil

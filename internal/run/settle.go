@@ -37,10 +37,13 @@ func (s *Settled) lines(who advice.Audience) []string {
 		return nil
 	}
 	waited := fmt.Sprintf("the last audit waited %v for late effects", time.Duration(s.ForNS))
+	if s.ShortestNS != 0 {
+		waited = fmt.Sprintf("the last audit waited as little as %v for late effects", time.Duration(s.ShortestNS))
+	}
 	remedy := "idle time is expensive here" + advice.AlwaysSettle.After(", and ", who)
 	switch {
-	case s.ShortestNS != 0:
-		return []string{fmt.Sprintf("the last audit waited as little as %v for late effects; %s", time.Duration(s.ShortestNS), remedy)}
+	case s.Skipped == 0 && s.ShortestNS != 0:
+		return []string{waited + "; " + remedy}
 	case s.Skipped == 0:
 		return []string{waited}
 	case s.Runs == 0:
@@ -87,7 +90,10 @@ func (t *attempt) awaitTimers() (count *Settled, waited bool) {
 	}
 	from, count := t.world.Now(), &Settled{Runs: 1}
 	switch {
-	case chosen || t.settlingsTurn():
+	case chosen:
+	case t.settings.Short:
+		return &Settled{Skipped: 1}, false
+	case t.settlingsTurn():
 	case t.rules.Has(semantics.AlwaysSettle) && t.system.Audit != nil && len(t.programs) > 0:
 		if affordable := t.idleWithinBudget(length); affordable < length {
 			length, count.ShortestNS = affordable, int64(affordable)

@@ -43,6 +43,7 @@ func (c resolved) adapted(plan faults.Plan, build func(w *sim.World)) (*run.Syst
 			scale.Age = 0 // its outages age the servers
 		}
 		scale = c.withLongWorkload(scale, plan)
+		scale.Short = recipe.Theme == schedule.ShortRun && plan.Faults == nil
 		scale.LastPartition = recipe.Theme == schedule.DivergingLogs && plan.Faults == nil && c.Script == nil && c.Faults.Patterns
 		options := c.rounds(scale, plan, build)
 		if c.hasHandovers(plan, scale, recipe, options.Table) {

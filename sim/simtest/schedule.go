@@ -22,6 +22,9 @@ func (c resolved) scheduled(control timescale.Control, rules semantics.Rules) sc
 	test.Led = cuts && control.Led
 	test.Skewed = cuts && (c.Faults.Allows("clock_drift") || c.Faults.Allows("clock_offset"))
 	test.Unsteady = c.clockWindow(time.Second) > 0
+	if c.allowsShortRuns(control) {
+		test.ShortRuns = control.Cost.ShortRuns()
+	}
 	switch {
 	case c.Probe != nil && control.Clients == 1:
 		test.Kind = schedule.ProbeOnly
@@ -81,6 +84,14 @@ func (c resolved) hasHandovers(plan faults.Plan, scale timescale.Scale, recipe s
 		return table.Row(plan.Seed).Planner == schedule.Handovers
 	}
 	return plan.Seed%fastEvery == fastEvery/2
+}
+
+// allowsShortRuns reports whether a test has clients that keep its guests busy for a little while, and the faults for such runs.
+func (c resolved) allowsShortRuns(control timescale.Control) bool {
+	m := c.Faults
+	plansFaults := c.varySeeds && c.generatesScenes(faults.Plan{}) && !m.OnlyPatterns && c.Chaos == 0
+	hasKinds := m.Allows("partition") || m.Allows("crash")
+	return plansFaults && hasKinds && c.Probe == nil && control.HasBriefWorkload
 }
 
 // allowsEpisodes reports whether the settings of the test and its run without faults leave room for episodes.

@@ -11,6 +11,7 @@
 //	recipe.go  what a seed does
 //	tables.go  the rows for each kind of test
 //	test.go    the way from a seed to its recipe
+//	short.go   which seeds are short runs
 //	saved.go   the choices that a saved plan still derives from its seed
 //
 // # Handlers
@@ -70,6 +71,12 @@
 // Later passes repeat the themes in order, and take the other series of episodes in turn. A row with episodes has a theme
 // instead if the clients cannot run again. A theme whose faults the test does not allow becomes "random patterns". Seeds
 // also take in turn the kinds that a test has added, such as sync_fail.
+//
+// # Short runs
+//
+// After [LastPlainSeed], most seeds of a test with clients are short runs, and the others go through the table. A short run
+// has one to three faults while the clients are busy, and does not wait for late effects; see planner_short.go in package
+// faults. Short runs get about two thirds of the work, as estimated from the run without faults.
 //
 // # Themes
 //

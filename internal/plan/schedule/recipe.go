@@ -62,7 +62,8 @@ const (
 	DivergingLogs      Theme = "diverging logs"
 	SlowHolder         Theme = "a lease holder with a slow clock"
 	ClockHandovers     Theme = "handovers under clock skew"
-	Scenes             Theme = "scenes" // the planners that protocols of handlers get
+	ShortRun           Theme = "short runs" // one to three faults, and no idle time
+	Scenes             Theme = "scenes"     // the planners that protocols of handlers get
 )
 
 // Needs returns the kind of fault that a test must allow for the theme, or "".

@@ -27,6 +27,8 @@ type Test struct {
 	Costly   bool   // its episodes are so expensive that few seeds get extra runs
 	Batches  uint64 // of the fault matrix; they take the first seeds, and the table follows
 
+	ShortRuns uint64 // for each seed after LastPlainSeed that takes a row
+
 	// Elections says that a test with only a probe has an elected leader. Its table then begins with the rows for that.
 	// Batches counts their seeds too, and the matrix takes the place of the next rows.
 	Elections bool
@@ -44,10 +46,12 @@ func (t Test) inMatrix(seed uint64) bool { return t.BeforeMatrix() < seed && see
 
 // Period is a distance at which a seed's recipe keeps coming back; 0 for a seed of the fault matrix.
 func (t Test) Period(seed uint64) uint64 {
-	period := uint64(t.Rows())
+	period := uint64(t.Rows()) * t.spacing(seed)
 	switch {
 	case seed == 0 || t.inMatrix(seed):
 		return 0
+	case t.isShort(seed):
+		return t.spacing(seed)
 	case t.Recipe(seed).Episodes != "":
 		return episodeCycle * period
 	case seed <= t.Batches:
@@ -66,9 +70,11 @@ func (t Test) Recipe(seed uint64) Recipe {
 		return Recipe{Name: string(Scenes), Theme: Scenes, AddsKind: true}
 	case t.inMatrix(seed):
 		return batch(seed)
+	case t.isShort(seed):
+		return Recipe{Name: string(ShortRun), Theme: ShortRun, SparesFirst: true, BootSeed: bootSeed(seed)}
 	}
 	table := t.table()
-	position := seed - 1
+	position := seed/t.spacing(seed) - 1
 	if !t.Elections {
 		position -= t.Batches
 	}

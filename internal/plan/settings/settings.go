@@ -44,6 +44,9 @@ type Settings struct {
 	// Handovers says that the run is made for bugs of clocks. Its faults are those of that script, and the clients of a test kit ask eagerly.
 	Handovers bool
 
+	// Short says that the run has only a few faults, and waits for late effects only if the test or the plan asks for that.
+	Short bool
+
 	MountsHandlers bool // the files of handlers follow the rules of the file system; the runner fills it in
 
 	// BootSeed takes the place of the plan's seed until the faults begin, so that the cache of boots can serve many seeds.
@@ -88,9 +91,11 @@ const (
 	LivenessParam     = "liveness"
 	ClientsParam      = "clients"
 	WorkloadParam     = "workload"
+	LengthParam       = "length"
 
 	Fail          = "fail"           // the value of ExceptionsParam
 	LastPartition = "last_partition" // that of LivenessParam
 	Unfinished    = "unfinished"     // that of ClientsParam
 	Handovers     = "handovers"      // that of WorkloadParam
+	Short         = "short"          // that of LengthParam
 )

@@ -28,6 +28,8 @@ type Control struct {
 	Baseline *recovery.Baseline // nil: the run has not gone on to make it
 	WarmUp   time.Duration      // see Sharing
 
+	HasBriefWorkload bool // its clients make operations over the network, end soon, and leave no late work
+
 	WatchedFor time.Duration // for late work, if its cost has ended that early
 
 	Work map[string]uint64 // of each guest, by name

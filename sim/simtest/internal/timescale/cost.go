@@ -149,6 +149,13 @@ func (c Cost) Age(wanted time.Duration) time.Duration {
 	return longest
 }
 
+// ShortRuns is how many of those a test makes for each long run. Their few faults add half to the work of the clients.
+// A long run has more restarts, and is idle during its long faults and before its last audit.
+func (c Cost) ShortRuns() uint64 {
+	const idleSeconds = 120
+	return schedule.ShortRuns(c.usual()*3/2, 3*c.usual()+idleSeconds*c.Idle)
+}
+
 // Episodes is the work that a seed may have cost before its last episode.
 func (c Cost) Episodes() uint64 {
 	const runs, least = 5, 5_000_000

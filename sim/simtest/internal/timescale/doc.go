@@ -18,6 +18,7 @@
 //	clients        unfinished: the clients did not end in a long run without faults, so they get no extra time
 //	awaited        the servers and jobs for which test commands wait, such as "n1 n3", or none
 //	age            how long the servers run before the clients begin; the start of a plan with faults must include it
+//	length         short: the run does not wait for late effects, and its seed generates only a few faults
 //	episodes       how long the load of each episode runs before its fault
 //	liveness       last_partition: the liveness phase stops the first group of the latest partition
 //	sync           how long each sync takes, in a seed with rounds

@@ -88,6 +88,7 @@ func measureGuests(test Test) (_ Scale, control Control) {
 		} else {
 			control.WarmUp = warmUpOf(r)
 		}
+		control.HasBriefWorkload = control.UsesTCP && len(r.Operations) > 0 && !r.Unfinished && s.LateWork == 0 && settings.Of(r.World).Scheduler == nil
 		s.Long = cost.long()
 		control.Coverage = r.Coverage
 		if !r.Limited && len(r.World.Internals().Guests()) == len(r.Servers)+len(r.Clients) { // a handler might fail the test

@@ -115,6 +115,9 @@ func (s Scale) List() []faults.Param {
 	if s.Handovers {
 		params = append(params, faults.Param{Name: settings.WorkloadParam, Value: settings.Handovers})
 	}
+	if s.Short {
+		params = append(params, faults.Param{Name: settings.LengthParam, Value: settings.Short})
+	}
 	return params
 }
 
@@ -142,6 +145,9 @@ func (s *Scale) set(p faults.Param) (err error) {
 	case settings.WorkloadParam:
 		s.Handovers = true
 		return expect(p, settings.Handovers)
+	case settings.LengthParam:
+		s.Short = true
+		return expect(p, settings.Short)
 	case settings.BootSeedParam, settings.FastRestartsParam:
 		return s.setSharing(p)
 	case awaitedParam:
@@ -151,7 +157,7 @@ func (s *Scale) set(p faults.Param) (err error) {
 	fields := s.fields()
 	i := slices.IndexFunc(fields, func(f field) bool { return f.name == p.Name })
 	if i < 0 {
-		return fmt.Errorf("the plan has the parameter %q, but this test has only latency, timeout, fault_phase, recovery_phase, long_fault, watch, age, late_work, client_work, clients, workload, episodes, late_timers, exceptions, liveness, awaited, boots, boot_seed, warm_up, fast_restarts and sync", p.Name)
+		return fmt.Errorf("the plan has the parameter %q, but this test has only latency, timeout, fault_phase, recovery_phase, long_fault, watch, age, late_work, client_work, clients, workload, length, episodes, late_timers, exceptions, liveness, awaited, boots, boot_seed, warm_up, fast_restarts and sync", p.Name)
 	}
 	d, err := time.ParseDuration(p.Value)
 	if err != nil || d < shortest || d > longest {
@@ -190,6 +196,7 @@ func Of(params []faults.Param, measure func() Scale) (Scale, error) {
 		s.LastPartition = s.LastPartition || m.LastPartition
 		s.Unfinished = s.Unfinished || m.Unfinished
 		s.Handovers = s.Handovers || m.Handovers
+		s.Short = s.Short || m.Short
 	}
 	return s, nil
 }
