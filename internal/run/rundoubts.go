@@ -151,5 +151,8 @@ func exercise(invariant string) string {
 	if invariant == "one-leader-per-term" {
 		return `let servers share their terms and elect two leaders in one run, and show a "role" that is one of: ` + strings.Join(role.Leader.Names(), ", ")
 	}
+	if invariant == "replicas-agree" {
+		return `let two servers report one position of their log: a handler calls env.Applied, and a guest shows the fields "applied" and "applied_value"`
+	}
 	return "check the fields and the time bound of " + invariant + ", and let the clients work for longer than that bound"
 }

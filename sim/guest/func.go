@@ -1,7 +1,9 @@
 package guest
 
 import (
+	"encoding/base64"
 	"fmt"
+	"maps"
 	"os"
 	"path"
 	"runtime"
@@ -14,6 +16,7 @@ import (
 	"distsim/internal/guests/build"
 	"distsim/internal/guests/host"
 	"distsim/internal/guests/system/wire"
+	"distsim/internal/text/exactjson"
 )
 
 // Func returns a program that runs a function in place of main: ordinary Go, with goroutines, sockets and
@@ -21,12 +24,63 @@ import (
 //
 // The test's own package is compiled as a guest and started again, so the function shares no memory with the
 // test. Call Func to initialize a package-level variable; elsewhere it panics.
-func Func(main func()) Program {
-	if !initializing() {
-		panic("guest.Func is called in a running test, where the guest's process would not find the function; " +
-			"declare it at package level: var client = guest.Func(func() { … })")
+func Func(main func()) Program { return declare("Func", main) }
+
+// FuncWith is like [Func], for a function that takes an input, such as the operations that rapid has drawn for a client:
+//
+//	var client = guest.FuncWith(func(steps []Step) { … })
+//
+//	w.AddClient(client(steps).Node())
+//
+// Each incarnation gets its own copy. That travels as JSON, so the type In needs exported fields; otherwise
+// [Program.Node] panics.
+func FuncWith[In any](main func(In)) func(In) Program {
+	declared := declare("FuncWith", func() { main(readInput[In]()) })
+	return func(in In) Program {
+		p := declared
+		text, err := exactjson.Encode(in)
+		if err != nil {
+			p.badInput = fmt.Errorf("its input, a %T, cannot travel as JSON: %w", in, err)
+		}
+		p.input = base64.StdEncoding.EncodeToString([]byte(text)) // so that no placeholder is expanded in it
+		return p
 	}
-	pc, file, line, _ := runtime.Caller(1)
+}
+
+// inputFile has the input of a FuncWith on the node's disk, since Linux limits the length of an argument.
+const inputFile = "/.distsim-input"
+
+func readInput[In any]() (in In) {
+	data, err := os.ReadFile(inputFile)
+	if err == nil {
+		data, err = base64.StdEncoding.AppendDecode(nil, data)
+	}
+	if err == nil {
+		in, err = exactjson.Decode[In](string(data))
+	}
+	if err != nil {
+		panic(fmt.Errorf("guest.FuncWith cannot read its input: %w", err))
+	}
+	return in
+}
+
+// files are Program.Files, and the input.
+func (p Program) files() map[string]string {
+	if p.input == "" {
+		return p.Files
+	}
+	files := map[string]string{inputFile: p.input}
+	maps.Copy(files, p.Files)
+	return files
+}
+
+// declare is for the exported function with a name, whose caller gives the program its own.
+func declare(function string, main func()) Program {
+	if !initializing() {
+		panic("guest." + function + " is called in a running test, where the guest's process would not find the function; " +
+			"declare it at package level: var client = guest." + function + "(func(…) { … })")
+	}
+	pc, file, line, _ := runtime.Caller(2)
 	name := fmt.Sprintf("%s:%d", path.Base(file), line)
 	id := funcs.add(name)
 	if inGuest() && os.Getenv(wire.FuncEnv) == id {

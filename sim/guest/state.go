@@ -32,6 +32,8 @@ type State struct {
 	//   - A function, such as "func(r *Raft) int { return r.me + 1 }".
 	//
 	// The last two are compiled in the file that declares the struct, and must only read.
+	//
+	// The names "applied" and "applied_value" are for [sim.ReplicasAgree], as in a [Pattern].
 	Fields map[string]string
 }
 

@@ -71,7 +71,7 @@ func defaultChecks(t *testing.T) module {
 func TestCheckSearchesAsLongAsRun(t *testing.T) {
 	m := defaultChecks(t)
 	for system, want := range map[string]string{
-		"long, with input": "020 plans\n", "long, own model": "in 100 plans\n",
+		"long, with input": "020 plans with 102 inputs\n", "long, own model": "in 100 plans\n",
 		"long and costly": "in 40 plans (the default budget", // each is counted as a second
 	} {
 		m.passes(t, system, "RAPID_SEED=1", want)

@@ -13,6 +13,7 @@ import (
 	"distsim/internal/plan/planfile"
 	"distsim/internal/run"
 	"distsim/internal/shrink"
+	"distsim/internal/text/exactjson"
 	"distsim/sim"
 )
 
@@ -61,9 +62,9 @@ func inputOf[In any](inputs *rapid.Generator[In], build func(w *sim.World, in In
 		if c.Adapt {
 			c.measured = scale
 		}
-		_, err := decode[In](text)
+		_, err := exactjson.Decode[In](text)
 		return c, func(w *sim.World) {
-			value, _ := decode[In](text) // for each world, which may modify it
+			value, _ := exactjson.Decode[In](text) // for each world, which may modify it
 			build(w, value)
 		}, err
 	}
@@ -100,6 +101,7 @@ func (h *inputSearch) tryInput(t *rapid.T, seed uint64, text string) {
 		if f := h.savedWith(t, text); f != nil {
 			return f
 		}
+		h.inputs++
 		return h.underSeeds(t, text, seedsPerInput)
 	})
 }
@@ -171,6 +173,8 @@ func (h *inputSearch) extentOf(plan faults.Plan) extent {
 	}
 	bare := faults.Plan{Version: faults.Version, Params: plan.Params, Seed: plan.Seed, Calm: true, Faults: []faults.Entry{}}
 	if r := h.quietly(h.t, bare, run.Options{}); r != nil {
+		h.spend(r)
+		h.spend(r) // for the run that has measured the input
 		h.extents[text] = extent{[2]int{len(r.Servers), r.WorkloadClients()}, len(r.Operations), r.End}
 	}
 	return h.extents[text]

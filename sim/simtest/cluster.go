@@ -6,6 +6,7 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/run"
+	"distsim/internal/text/exactjson"
 	"distsim/sim"
 	"distsim/sim/history"
 
@@ -55,7 +56,7 @@ func (c *Cluster[Op]) Start(client sim.NodeID, op Op) {
 	if err != nil {
 		c.misused("%v", err)
 	}
-	op, _ = decode[Op](text) // the caller may go on to modify its own
+	op, _ = exactjson.Decode[Op](text) // the caller may go on to modify its own
 	c.calls = append(c.calls, call[Op]{At: c.next(), Client: client.Ordinal(), Op: op})
 }
 
@@ -210,7 +211,7 @@ func (c *Cluster[Op]) runSoFar(prepare func(w *sim.World, clients []*performer[O
 	var r *run.Result
 	exited := apart(func() {
 		r, err = cfg.result(plan, func(w *sim.World) {
-			s, _ := decode[timetable[Op]](stored.Value)
+			s, _ := exactjson.Decode[timetable[Op]](stored.Value)
 			prepare(w, c.machine.populate(w, s))
 			w.At(c.now+1, (*sim.World).Stop)
 		}, run.Options{})

@@ -17,6 +17,7 @@ import (
 	"distsim/faults"
 	"distsim/internal/hunt"
 	"distsim/internal/run"
+	"distsim/internal/text/exactjson"
 	"distsim/sim/history"
 )
 
@@ -121,7 +122,7 @@ func (in *input) forAnySteps(seed uint64, bits []uint64) []uint64 {
 // systemWithDraws is systemWithInput with the verdict of the assertions.
 func (c resolved) systemWithDraws(plan faults.Plan) (*run.System, []faults.Param, error) {
 	text, _ := plan.Param(drawsParam)
-	d, err := decode[draws](text)
+	d, err := exactjson.Decode[draws](text)
 	if err == nil && d.Version != drawsVersion {
 		err = fmt.Errorf("version is %d, and this build reads version %d", d.Version, drawsVersion)
 	}
@@ -153,7 +154,7 @@ func (c resolved) systemWithDraws(plan faults.Plan) (*run.System, []faults.Param
 func beginsWith(plan, first faults.Plan) bool {
 	list := func(plan faults.Plan) (calls, kinds string) {
 		text, _ := plan.Param(actionsParam)
-		s, _ := decode[timetable[json.RawMessage]](text)
+		s, _ := exactjson.Decode[timetable[json.RawMessage]](text)
 		for _, c := range s.Calls {
 			calls += fmt.Sprintln(c.Client, string(c.Op))
 		}

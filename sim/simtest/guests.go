@@ -2,7 +2,6 @@ package simtest
 
 import (
 	"fmt"
-	"os"
 	"testing"
 	"time"
 
@@ -18,16 +17,26 @@ import (
 // SIM_SHRINK, it is counted in work and not by a clock.
 const guestShrink = reruns.Full * (time.Second / recordsPerSecond)
 
+// guestLimit is a budget for shrinking as it applies to guests.
+func guestLimit(limit time.Duration) time.Duration {
+	if isDefaultShrink(limit) {
+		return guestShrink
+	}
+	return limit
+}
+
 // work is how many records a processor simulates in a time. It is never 0, which would mean a default budget.
 func work(d time.Duration) uint64 { return max(uint64(d.Seconds()*recordsPerSecond), 1) }
 
 // budgets are the work for the analysis of a failed run. Seeds in parallel share it, unless the test has guests or keeps going.
 func (r *runner) budgets(failed *run.Result, limit time.Duration) analysis.Budget {
 	if failed.Cost().Costly {
-		if os.Getenv("SIM_SHRINK") == "" {
-			limit = guestShrink
+		limit = guestLimit(limit)
+		search := limit
+		if r.shrinksInput {
+			search -= 2 * limit / inputShare
 		}
-		return analysis.Budget{Search: work(limit), Later: work(limit / 3)}
+		return analysis.Budget{Search: work(search), Later: work(limit / 3)}
 	}
 	first, effort := min(limit, analysis.LongestSearch), uint64(reduce.DefaultEffort)
 	if !isDefaultShrink(limit) {

@@ -1,17 +1,14 @@
 package simtest
 
 import (
-	"encoding/json"
-	"errors"
 	"fmt"
-	"reflect"
 	"slices"
 	"strings"
-	"time"
 
 	"distsim/faults"
 	"distsim/internal/hunt"
 	"distsim/internal/run"
+	"distsim/internal/text/exactjson"
 	"distsim/sim"
 )
 
@@ -90,38 +87,9 @@ func withParam(plan faults.Plan, name, value string) faults.Plan {
 
 // encode is a value as a plan stores it. It refuses one that would replay as another.
 func encode[V any](value V) (string, error) {
-	const remedy = "export its fields, and use no interfaces, functions or omitempty"
-	refuse := func(why string) error { return fmt.Errorf("a plan cannot store a %T as JSON: %s", value, why) }
-	data, err := json.Marshal(value)
-	hasTimes := err == nil && jsonTime.MatchString(string(data))
-	if hasTimes {
-		if value, err = withPortableTimes(value); err != nil {
-			return "", refuse(err.Error())
-		}
-		data, err = json.Marshal(value)
-	}
-	var again V
-	if err == nil {
-		again, err = decode[V](string(data))
-	}
+	text, err := exactjson.Encode(value)
 	if err != nil {
-		return "", refuse(fmt.Sprintf("%v; %s", err, remedy))
+		return "", fmt.Errorf("a plan cannot store a %T as JSON: %w", value, err)
 	}
-	if hasTimes { // equal times can differ in their locations
-		value, again = withTimes(value, time.Time.UTC), withTimes(again, time.Time.UTC)
-	}
-	if !reflect.DeepEqual(value, again) {
-		return "", refuse(fmt.Sprintf("%#v comes back as %#v; %s", value, again, remedy))
-	}
-	return string(data), nil
-}
-
-// decode refuses unknown fields, so that a plan does not silently lose one that was renamed.
-func decode[V any](text string) (value V, err error) {
-	d := json.NewDecoder(strings.NewReader(text))
-	d.DisallowUnknownFields()
-	if err = d.Decode(&value); err == nil && strings.TrimSpace(text[d.InputOffset():]) != "" {
-		err = errors.New("there is text after the JSON value")
-	}
-	return value, err
+	return text, nil
 }

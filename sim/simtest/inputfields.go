@@ -5,11 +5,13 @@ import (
 	"maps"
 	"slices"
 	"strings"
+
+	"distsim/internal/text/exactjson"
 )
 
 // missingFields lists the fields of V that a stored value does not have, such as Disk.Size.
 func missingFields[V any](text string) []string {
-	value, err := decode[V](text)
+	value, err := exactjson.Decode[V](text)
 	if err != nil { // the run reports that
 		return nil
 	}
@@ -17,8 +19,8 @@ func missingFields[V any](text string) []string {
 	if err != nil || string(complete) == text {
 		return nil
 	}
-	want, _ := decode[any](string(complete))
-	got, _ := decode[any](text)
+	want, _ := exactjson.Decode[any](string(complete))
+	got, _ := exactjson.Decode[any](text)
 	return slices.Compact(slices.Sorted(slices.Values(missingKeys(want, got, ""))))
 }
 

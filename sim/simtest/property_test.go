@@ -16,6 +16,7 @@ import (
 	"distsim/faults"
 	"distsim/internal/dev/testlevel"
 	"distsim/internal/plan/planfile"
+	"distsim/internal/text/exactjson"
 	"distsim/sim"
 	"distsim/sim/history"
 
@@ -154,7 +155,7 @@ func TestInputAndFaultsShrinkTogether(t *testing.T) {
 	found := m.fails(t, "drawn cluster", "RAPID_SEED=1", "(linearizable)", "input:    {")
 	file, plan := m.replayed(t, found)
 	text, _ := plan.Param("input")
-	d, err := decode[deployment](text)
+	d, err := exactjson.Decode[deployment](text)
 	if err != nil || d.Servers != 1 || d.Name != "" || len(d.Ops) != 2 || len(plan.Faults) != 1 {
 		t.Errorf("shrunk to %s (error %v) and %#v, want one server, two operations and one fault", text, err, plan)
 	}

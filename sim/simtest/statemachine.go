@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/text/exactjson"
 	"distsim/sim"
 
 	"pgregory.net/rapid"
@@ -107,7 +108,7 @@ func (m StateMachine[Op]) input() *input {
 	in := &input{param: actionsParam, lacks: missingFields[timetable[Op]]}
 	in.ofSeed = in.actionsOfSeed
 	in.bind = func(c resolved, text string) (resolved, func(w *sim.World), error) {
-		s, err := decode[timetable[Op]](text)
+		s, err := exactjson.Decode[timetable[Op]](text)
 		if err = firstError(err, s.check(m.Clients)); err != nil {
 			return c, nil, err
 		}
@@ -125,7 +126,7 @@ func (m StateMachine[Op]) input() *input {
 			c.Check = func(*sim.World) error { return nil }
 		}
 		return c, func(w *sim.World) {
-			own, _ := decode[timetable[Op]](text) // for each world, which may modify it
+			own, _ := exactjson.Decode[timetable[Op]](text) // for each world, which may modify it
 			m.populate(w, own)
 		}, nil
 	}

@@ -40,6 +40,8 @@ func (r *runner) found() string {
 func (r *runner) runs() (text string) {
 	o, ran := r.order, r.started.Load()-uint64(r.seen.skipped)
 	switch {
+	case r.hunt.Drawn && r.inputs > 0:
+		return count(r.seen.Coverage.Runs, "plan") + " with " + count(r.inputs, "input")
 	case r.hunt.Drawn:
 		return count(r.seen.Coverage.Runs, "plan")
 	case ran == 0 && len(r.hunt.Tried) > 0:

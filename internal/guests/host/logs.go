@@ -44,6 +44,9 @@ type logs struct {
 	fields   []field            // in the order in which they were first set
 	machine  *guests.Machine    // learns of their names; may be nil
 
+	hasNewValue bool // see endFields
+	applied     func()
+
 	statePrefix []byte
 	state       stateText
 
@@ -144,9 +147,11 @@ func (l *logs) line(printed []byte) {
 			l.set(name, p.Set[name])
 		}
 	}
+	l.endFields()
 }
 
 func (l *logs) set(name, text string) {
+	l.hasNewValue = l.hasNewValue || name == valueField
 	number, err := strconv.ParseInt(text, 10, 64)
 	f := field{name, text, number, err == nil}
 	if i := slices.IndexFunc(l.fields, func(f field) bool { return f.name == name }); i >= 0 {

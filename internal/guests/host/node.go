@@ -103,7 +103,7 @@ func (n *node) Program() guests.Program {
 
 func (n *node) Host(k hosted.Kernel) {
 	n.kernel, n.account, n.machine, n.logs.kernel = k, k.Account(), k.Machine(), k
-	n.logs.now = k.Now
+	n.logs.now, n.logs.applied = k.Now, n.reportApplied
 	n.logs.machine = n.machine
 }
 

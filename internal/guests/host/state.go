@@ -75,6 +75,7 @@ func (n *node) showState() {
 		return
 	}
 	state.Show(n.state, n.logs.set)
+	n.logs.endFields()
 	n.state = state
 	n.machine.ShowedState = true
 }
@@ -86,8 +87,11 @@ func (n *node) StateFields() []string { return slices.Sorted(maps.Keys(n.spec.St
 func (n *node) State() *observed.State { return n.state }
 
 // RejectState implements observed.Node.
-func (n *node) RejectState(why string) {
-	what := "does not fit its Program.State: " + why
+func (n *node) RejectState(why string) { n.reject("State", why) }
+
+// reject ends the test, since some fields of its Program do not suit the guest.
+func (n *node) reject(fields, why string) {
+	what := "does not fit its Program." + fields + ": " + why
 	if n.account.Trouble == nil {
 		n.account.Trouble = unfitState{guests.Trouble(fmt.Sprintf("%s on %v %s", n.spec.Name, n.proc.ID(), what))}
 	}
