@@ -16,7 +16,8 @@ func TestCodeOfThePages(t *testing.T) {
 		"../../scenarios/examples/commit_test.go", "../../scenarios/examples/lock_test.go", "../../cmd/simctl/internal/page/own_test.go",
 		"../../scenarios/protocoltest/controls_test.go", "../../scenarios/protocoltest/raft_adapter_test.go", "../../scenarios/protocoltest/commit_adapter_test.go",
 		"../../testdata/guesttutorial/kvd_test.go", "../../testdata/guestservices/payments_test.go",
-		"../../testdata/guestservices/locks_test.go", "../../testdata/guestpostgres/shop_test.go", "../../testdata/guestpython/tickets_test.go"} {
+		"../../testdata/guestservices/locks_test.go", "../../testdata/guestpostgres/shop_test.go", "../../testdata/guestpython/tickets_test.go",
+		"../../testdata/guestproperty/stock_test.go"} {
 		text, err := os.ReadFile(path)
 		if err != nil {
 			t.Fatal(err)
@@ -24,7 +25,7 @@ func TestCodeOfThePages(t *testing.T) {
 		code += string(text) + strings.ReplaceAll(string(text), "\n//\t", "\n")
 	}
 	shown := 0
-	for _, page := range []string{"README.md", "docs/protocols.md", "docs/tutorial.md", "docs/testing.md", "docs/reference/simtest.md", "docs/reference/sim.md", "docs/programs/guests.md", "docs/reference/availability.md"} {
+	for _, page := range []string{"README.md", "docs/protocols.md", "docs/tutorial.md", "docs/testing.md", "docs/reference/simtest.md", "docs/reference/sim.md", "docs/programs/guests.md", "docs/programs/properties.md", "docs/reference/availability.md"} {
 		for _, block := range regexp.MustCompile("(?s)\n```go\n(.*?)```").FindAllStringSubmatch(pageText(t, page), -1) {
 			shown++
 			program := strings.HasPrefix(block[1], "package main\n") // TestSweepCommandsFromAnotherModule runs it

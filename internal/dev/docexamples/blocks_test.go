@@ -15,8 +15,8 @@ import (
 var (
 	private = regexp.MustCompile(`(^|/)(internal|testdata)(/|$)`)
 
-	// runByManual is the tests that the commands of docs/programs/guests.md run.
-	runByManual = regexp.MustCompile(`^testdata/guest(tutorial|postgres)/`)
+	// runByManual is the tests that the commands of the pages in docs/programs run.
+	runByManual = regexp.MustCompile(`^testdata/guest(tutorial|postgres|property)/`)
 
 	// goLike also finds code that does not parse, such as a call with an ellipsis.
 	goLike = regexp.MustCompile(`(?m):= |^(func|type|var) |\w\.[A-Z]\w*[({]|^\w+\.[A-Z]\w* = |^\w+\([^=\n]*\)$|^\{\{`)
