@@ -41,16 +41,24 @@ func (p *modelPart) addState(r *Result) {
 	}
 	changes := slices.DeleteFunc(slices.Clone(order), func(t transition) bool { return m.equal(t.before, t.after) })
 	if len(changes) == 0 {
-		r.Detail += "; the model still has its first state, " + m.stateText(state)
+		r.Detail += "; the model can still have its first state, " + m.stateText(state)
 	} else {
-		r.Detail += fmt.Sprintf("; after %s, the model has the state %s", mention(changes[len(changes)-1].op), m.stateText(state))
+		r.Detail += fmt.Sprintf("; after %s, the model can have the state %s", mention(changes[len(changes)-1].op), m.stateText(state))
 	}
-	if o, found := m.outdatedBy(changes, call); found {
-		r.Detail += "; the result would be right before " + mention(o)
-		r.Evidence.Fact = "stale answer to " + call.verb()
-	} else if o, found := m.repeated(order, culprit, state); found {
-		r.Detail += "; the result would be right after one more effect of " + mention(o)
+	outdating, isStale := m.outdatedBy(changes, call)
+	suspects := []history.Op{culprit}
+	if !isStale { // a stale read also looks like an earlier write that was repeated
+		const recent = 8
+		for _, t := range slices.Backward(order[max(len(order)-recent, 0):]) {
+			suspects = append(suspects, t.op)
+		}
+	}
+	if i := slices.IndexFunc(suspects, func(o history.Op) bool { return m.explainsByRepeating(o.Input.(modelCall), state, call) }); i >= 0 {
+		r.Detail += "; the result would be right after one more effect of " + mention(suspects[i])
 		r.Evidence.Fact = "answer as if an operation took effect twice"
+	} else if isStale {
+		r.Detail += "; the result would be right before " + mention(outdating)
+		r.Evidence.Fact = "stale answer to " + call.verb()
 	}
 }
 
@@ -91,24 +99,20 @@ func (m *userModel) outdatedBy(changes []transition, c modelCall) (_ history.Op,
 	return history.Op{}, false
 }
 
-// repeated returns the culprit or a recent operation, if the model accepts the culprit after a further effect of that.
+// explainsByRepeating reports whether the model accepts a rejected call after a further effect of some call.
 // The history has no such steps, so they are probes.
-func (m *userModel) repeated(order []transition, culprit history.Op, state any) (_ history.Op, found bool) {
-	const recent = 8
-	candidates := []history.Op{culprit}
-	for _, t := range slices.Backward(order[max(len(order)-recent, 0):]) {
-		candidates = append(candidates, t.op)
+func (m *userModel) explainsByRepeating(c modelCall, state any, rejected modelCall) bool {
+	var outputs []any
+	if c.notes != rejected.notes { // the state has rejected that output
+		outputs = append(outputs, c.out)
 	}
-	rejected := culprit.Input.(modelCall)
-	for _, o := range candidates {
-		c := o.Input.(modelCall)
-		for _, out := range []any{c.out, m.unknown} {
-			if next, ok := m.probe(state, c.in, out); ok && m.accepts(next, rejected.in, rejected.out) {
-				return o, true
-			}
-		}
+	if m.declared {
+		outputs = append(outputs, m.unknown)
 	}
-	return history.Op{}, false
+	return slices.ContainsFunc(outputs, func(out any) bool {
+		next, ok := m.probe(state, c.in, out)
+		return ok && m.accepts(next, rejected.in, rejected.out)
+	})
 }
 
 var (
@@ -123,9 +127,10 @@ func (c modelCall) verb() string { return cmp.Or(firstWord.FindString(c.String()
 func (m *userModel) stateText(state any) string {
 	const longest = 160
 	defer m.blame("DescribeState", nil)
-	text := fmt.Sprintf("%+v", state)
+	var text string
 	switch {
 	case m.DescribeState == nil:
+		text = fmt.Sprintf("%+v", state)
 	case m.powerSet:
 		text = m.alternatives(state.([]any))
 	default:

@@ -34,12 +34,13 @@ func TestAViolationShowsTheStateOfTheModel(t *testing.T) {
 		detail, fact string
 		ops          int
 	}{
-		{inTurn(5, 7), "; the model still has its first state, {Sum:0}", "unexplainable answer to add", 1},
-		{inTurn(5, 5, 0, 5, 1, 9), "; after c1#1 add(5) -> 5, the model has the state {Sum:5}", "unexplainable answer to add", 2},
-		{inTurn(5, 5, 2, 7, 0, 5), "the model has the state {Sum:7}; the result would be right before c1#2", "stale answer to add", 2},
+		{inTurn(5, 7), "; the model can still have its first state, {Sum:0}", "unexplainable answer to add", 1},
+		{inTurn(5, 5, 0, 5, 1, 9), "; after c1#1 add(5) -> 5, the model can have the state {Sum:5}", "unexplainable answer to add", 2},
+		{inTurn(5, 5, 2, 7, 0, 5), "the model can have the state {Sum:7}; the result would be right before c1#2", "stale answer to add", 2},
 		{inTurn(5, 5, 2, 9), "the result would be right after one more effect of c1#2", twice, 2},
+		{inTurn(4, 4, -2, 0), "the result would be right after one more effect of c1#2", twice, 2},
 		{inTurn(5, 5, 2, 7, 0, 12), "the result would be right after one more effect of c1#1 add(5) -> 5", twice, 3},
-		{inTurn(5, history.Unknown, 0, 5, 0, 6), "the model has the state {Sum:5}", "unexplainable answer to add", 2},
+		{inTurn(5, history.Unknown, 0, 5, 0, 6), "the model can have the state {Sum:5}", "unexplainable answer to add", 2},
 	} {
 		results, err := checker.Porcupine(c.h, totals(), 0, history.Unknown)
 		if err != nil {
@@ -54,7 +55,7 @@ func TestAViolationShowsTheStateOfTheModel(t *testing.T) {
 func TestAViolationUsesDescribeState(t *testing.T) {
 	results, err := checker.Porcupine(inTurn(cell{1, 3}, 0, cell{2, 4}, 0, cell{2, 0}, 9), cells(), 0)
 	got := checker.Merge(results).Detail
-	if err != nil || !strings.Contains(got, "operations on object 2") || !strings.HasSuffix(got, "the model has the state <holds 4") {
+	if err != nil || !strings.Contains(got, "operations on object 2") || !strings.HasSuffix(got, "the model can have the state <holds 4") {
 		t.Errorf("got %q and the error %v", got, err)
 	}
 }

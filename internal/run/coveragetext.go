@@ -47,7 +47,7 @@ func (c *Coverage) Lines() []string {
 	if c.Runs == 1 && len(c.Recipes) == 1 {
 		add("recipe", c.Recipes[0].Text)
 	} else if i := slices.IndexFunc(c.Recipes, func(r Counted) bool { return r.Text == string(schedule.ShortRun) }); i >= 0 {
-		add("recipes", fmt.Sprintf("%d of %d runs were short, with a few faults and no idle time", c.Recipes[i].Times, c.Runs))
+		add("recipes", fmt.Sprintf("%d of %d runs were short, with only a few faults", c.Recipes[i].Times, c.Runs))
 	}
 	add("faults", cmp.Or(c.FaultSummary(), "none"))
 	add("", c.wasted()...)

@@ -21,6 +21,8 @@ type Settled struct {
 	Skipped int   `json:"skipped"` // that did not, as it is expensive
 	ForNS   int64 `json:"for_ns"`  // the longest wait
 
+	Short int `json:"short,omitempty"` // runs that did not wait, as they are short ones
+
 	ShortestNS int64 `json:"shortest_ns,omitempty"` // of the waits that their cost has shortened
 }
 
@@ -29,7 +31,7 @@ func (s *Settled) plus(other *Settled) *Settled {
 		return cmp.Or(s, other)
 	}
 	shortest := cmp.Or(min(s.ShortestNS, other.ShortestNS), s.ShortestNS, other.ShortestNS)
-	return &Settled{s.Runs + other.Runs, s.Skipped + other.Skipped, max(s.ForNS, other.ForNS), shortest}
+	return &Settled{s.Runs + other.Runs, s.Skipped + other.Skipped, max(s.ForNS, other.ForNS), s.Short + other.Short, shortest}
 }
 
 func (s *Settled) lines(who advice.Audience) []string {
@@ -40,24 +42,34 @@ func (s *Settled) lines(who advice.Audience) []string {
 	if s.ShortestNS != 0 {
 		waited = fmt.Sprintf("the last audit waited as little as %v for late effects", time.Duration(s.ShortestNS))
 	}
-	remedy := "idle time is expensive here" + advice.AlwaysSettle.After(", and ", who)
+	remedy := s.obstacle() + advice.AlwaysSettle.After(", and ", who)
 	switch {
-	case s.Skipped == 0 && s.ShortestNS != 0:
-		return []string{waited + "; " + remedy}
-	case s.Skipped == 0:
-		return []string{waited}
 	case s.Runs == 0:
 		return []string{"no audit waited for late effects; " + remedy}
+	case s.Runs < s.all():
+		return []string{fmt.Sprintf("%s in %d of %d runs; %s", waited, s.Runs, s.all(), remedy)}
+	case s.ShortestNS != 0:
+		return []string{waited + "; " + remedy}
 	}
-	return []string{fmt.Sprintf("%s in %d of %d runs; %s", waited, s.Runs, s.Runs+s.Skipped, remedy)}
+	return []string{waited}
+}
+
+func (s *Settled) all() int { return s.Runs + s.Skipped + s.Short }
+
+// obstacle says why some runs did not wait in full.
+func (s *Settled) obstacle() string {
+	if s.Skipped == 0 && s.ShortestNS == 0 {
+		return "short runs do not wait"
+	}
+	return "idle time is expensive here"
 }
 
 // restartLines say that some runs without an audit did not watch their restarted servers.
 func (s *Settled) restartLines() []string {
-	if s == nil || s.Skipped == 0 {
+	if s == nil || s.Runs == s.all() {
 		return nil
 	}
-	return []string{fmt.Sprintf("restarted servers were watched for late exits in %d of %d runs; idle time is expensive here", s.Runs, s.Runs+s.Skipped)}
+	return []string{fmt.Sprintf("restarted servers were watched for late exits in %d of %d runs; %s", s.Runs, s.all(), s.obstacle())}
 }
 
 // settle follows an audit that has passed: it waits for rest, and for the system's timers. It reports whether another
@@ -91,8 +103,8 @@ func (t *attempt) awaitTimers() (count *Settled, waited bool) {
 	from, count := t.world.Now(), &Settled{Runs: 1}
 	switch {
 	case chosen:
-	case t.settings.Short:
-		return &Settled{Skipped: 1}, false
+	case t.settings.Short && t.setup.Check == nil: // a Check may count on servers that have caught up
+		return &Settled{Short: 1}, false
 	case t.settlingsTurn():
 	case t.rules.Has(semantics.AlwaysSettle) && t.system.Audit != nil && len(t.programs) > 0:
 		if affordable := t.idleWithinBudget(length); affordable < length {

@@ -28,7 +28,7 @@ func TestReplicasOfGuestsAreCompared(t *testing.T) {
 	runAlone(t, 1, applier(nil)) // it skips the test where guests cannot run
 	ways := map[string]func(p *guest.Program){
 		"a pattern": func(p *guest.Program) {
-			p.Views = []guest.Pattern{{Match: regexp.MustCompile(`"value": "(?P<applied_value>\w+)", "at": "?(?P<applied>\w+)`)}}
+			p.Views = []guest.Pattern{{Match: regexp.MustCompile(`"value": "(?P<applied_value>\w*)", "at": "?(?P<applied>[\w-]+)`)}}
 		},
 		"a state": func(p *guest.Program) {
 			p.State = guest.State{Prefix: "state", Fields: map[string]string{"applied": "at", "applied_value": "value"}}
@@ -38,7 +38,7 @@ func TestReplicasOfGuestsAreCompared(t *testing.T) {
 	first := []string{entry("1", "a"), entry("2", "b"), entry("3", "c")}
 	for way, show := range ways {
 		for want, second := range map[string][]string{
-			"": {entry("2", "b"), entry("3", "c"), entry("3", "c")},
+			"": {entry("-1", "none"), entry("1", ""), entry("2", "b"), entry("3", "c"), entry("3", "c")},
 			`applied "x" at position 2, where n1 had applied "b"`: {entry("1", "a"), "idle", entry("2", "x")},
 			`as a whole number, but that has "two"`:               {entry(`"two"`, "b")},
 		} {

@@ -2,6 +2,7 @@ package guest
 
 import (
 	"encoding/base64"
+	"errors"
 	"fmt"
 	"maps"
 	"os"
@@ -10,7 +11,9 @@ import (
 	"runtime/debug"
 	"strings"
 	"sync"
+	"syscall"
 	"testing"
+	"time"
 
 	"distsim/internal/guests"
 	"distsim/internal/guests/build"
@@ -52,6 +55,10 @@ const inputFile = "/.distsim-input"
 
 func readInput[In any]() (in In) {
 	data, err := os.ReadFile(inputFile)
+	for errors.Is(err, syscall.EIO) { // the fault read_error is meant for the program's own files
+		time.Sleep(100 * time.Millisecond)
+		data, err = os.ReadFile(inputFile)
+	}
 	if err == nil {
 		data, err = base64.StdEncoding.AppendDecode(nil, data)
 	}

@@ -79,7 +79,7 @@ func (i *Image) recipe() (images.Recipe, error) {
 		return images.Recipe{}, errors.New("guest: Program.Image is empty; get one from Program.Prepare")
 	}
 	spec, err := p.spec(i.args)
-	key := fmt.Sprintf("%s %q %q %q %q %q", spec.Digest, p.name, p.fn, i.args, p.Env, p.Files)
+	key := fmt.Sprintf("%s %q %q %q %q %q", spec.Digest, p.name, p.fn, i.args, p.Env, p.files())
 	if image := p.extra.Image; image != nil {
 		key += fmt.Sprint(image.ID, image.User, image.Dir, image.Init)
 	}

@@ -110,10 +110,22 @@ func (h *inputSearch) tryInput(t *rapid.T, seed uint64, text string) {
 func (h *inputSearch) underSeeds(t T, text string, n int) *failure {
 	for i := range uint64(n) {
 		if f := h.run(t, withParam(seedPlan(h.seed+i), inputParam, text)); f != nil {
-			return h.reduced(h.t, f, h.order.shrink/3, timeoutShare(h.t))
+			return h.withFewFaults(f)
 		}
 	}
 	return nil
+}
+
+// withFewFaults shrinks those of a failure. With guests it returns nil if more are left than the best failure so far has.
+func (h *inputSearch) withFewFaults(f *failure) *failure {
+	if h.inputBudget == nil {
+		return h.reduced(h.t, f, h.order.shrink/3, timeoutShare(h.t))
+	}
+	f = h.reduced(h.t, f, h.inputBudget.forFaults(h.failing == nil), timeoutShare(h.t))
+	if h.failing != nil && f.outcome == nil && (f.generated || len(f.plan.Faults) > len(h.failing.plan.Faults)) {
+		return nil
+	}
+	return f
 }
 
 // smaller judges an input that rapid has shrunk. It gets the few faults of the smallest failure so far, also sooner by
@@ -173,8 +185,8 @@ func (h *inputSearch) extentOf(plan faults.Plan) extent {
 	}
 	bare := faults.Plan{Version: faults.Version, Params: plan.Params, Seed: plan.Seed, Calm: true, Faults: []faults.Entry{}}
 	if r := h.quietly(h.t, bare, run.Options{}); r != nil {
-		h.spend(r)
-		h.spend(r) // for the run that has measured the input
+		h.inputBudget.spend(r)
+		h.inputBudget.spend(r) // for the run that has measured the input
 		h.extents[text] = extent{[2]int{len(r.Servers), r.WorkloadClients()}, len(r.Operations), r.End}
 	}
 	return h.extents[text]

@@ -32,11 +32,7 @@ func work(d time.Duration) uint64 { return max(uint64(d.Seconds()*recordsPerSeco
 func (r *runner) budgets(failed *run.Result, limit time.Duration) analysis.Budget {
 	if failed.Cost().Costly {
 		limit = guestLimit(limit)
-		search := limit
-		if r.shrinksInput {
-			search -= 2 * limit / inputShare
-		}
-		return analysis.Budget{Search: work(search), Later: work(limit / 3)}
+		return analysis.Budget{Search: work(r.inputBudget.forReport(limit)), Later: work(limit / 3)}
 	}
 	first, effort := min(limit, analysis.LongestSearch), uint64(reduce.DefaultEffort)
 	if !isDefaultShrink(limit) {

@@ -2,7 +2,6 @@ package simtest
 
 import (
 	"fmt"
-	"math"
 	"os"
 	"slices"
 	"testing"
@@ -35,8 +34,6 @@ type search struct {
 	provisional string // the file that has its plan until it is reported
 	secured     bool   // Ctrl-C waits for its report
 
-	inputWork uint64 // that rapid's shrinking may still take; see allowInputWork
-
 	aborted  error // see abortOn
 	violated bool  // the latest run has a violation, if only a known one
 }
@@ -57,7 +54,7 @@ func newSearch(t testing.TB, cfg Config, build func(w *sim.World)) *search {
 	must(t, rapidFits())
 	r := newRunner(t, cfg, func(_ testing.TB, w *sim.World) { add(build, w) })
 	r.order.shrink, r.sample = shrinkBudget(r.order), true
-	return &search{runner: r, t: t, known: map[string]*failure{}, inputWork: math.MaxUint64}
+	return &search{runner: r, t: t, known: map[string]*failure{}}
 }
 
 // add lets build, if there is one, add to a world.
@@ -75,7 +72,7 @@ func (h *search) tryCase(t *rapid.T, name string, find func() *failure) {
 	case known:
 	case h.final != nil:
 		t.Skip(h.whyNotRun())
-	case h.secured && interrupts.came(), h.failing != nil && h.inputWork == 0:
+	case h.secured && interrupts.came(), h.inputBudget.isSpent():
 	default:
 		f = find()
 	}
@@ -101,7 +98,7 @@ func (h *search) run(t T, plan faults.Plan) *failure {
 	t.Helper()
 	h.violated = false
 	switch {
-	case h.final != nil, h.secured && interrupts.came(), h.failing != nil && h.inputWork == 0:
+	case h.final != nil, h.secured && interrupts.came(), h.inputBudget.isSpent():
 		return nil
 	case h.broken != "" || h.failing != nil:
 		return h.runSmaller(plan)
@@ -119,27 +116,13 @@ func (h *search) run(t T, plan faults.Plan) *failure {
 	}
 	h.broken, h.outside = o.Findings[0].kind(), o.Result.OutsideModel != nil
 	h.anomaly = ownAnomaly(o, h.broken)
-	h.allowInputWork(o.Result)
+	h.limitInput(o.Result)
 	f := h.failureOf(plan, o)
 	if h.draw != nil && h.final == nil && (h.cfg.input != nil || !f.generated) {
 		h.secure(o)
 	}
 	return f
 }
-
-// The input of a failure with guests shares the budget of the report: its faults and rapid each get such a part.
-const inputShare = 4
-
-// allowInputWork limits rapid's shrinking of an input, if the runs are costly. rapid's own limit of time applies too.
-func (h *search) allowInputWork(failed *run.Result) {
-	if failed.Cost().Costly && h.cfg.input != nil && h.draw != nil {
-		h.shrinksInput = true
-		h.inputWork = uint64(guestLimit(h.order.shrink).Seconds() * recordsPerSecond / inputShare)
-	}
-}
-
-// spend counts a run that rapid's shrinking has caused.
-func (h *search) spend(r *run.Result) { h.inputWork -= min(r.Work(), h.inputWork) }
 
 // secure keeps the first failure from being lost while rapid shrinks it.
 func (h *search) secure(o *Outcome) {
@@ -190,7 +173,7 @@ func (h *search) runSmaller(plan faults.Plan) *failure {
 	}
 	o := tr.outcome()
 	if o != nil {
-		h.spend(o.Result)
+		h.inputBudget.spend(o.Result)
 	}
 	if o == nil || !o.Failed() {
 		return nil
@@ -234,9 +217,6 @@ func (h *search) reduced(t testing.TB, f *failure, budget, limit time.Duration) 
 		s, found := h.symptomIn(outcomeOf(failed, h.cfg.System == nil))
 		if !found {
 			return
-		}
-		if failed.Cost().Costly {
-			budget = guestLimit(h.order.shrink) / inputShare
 		}
 		end := time.Now().Add(limit)
 		stop := func() bool { return interrupts.came() || time.Now().After(end) }

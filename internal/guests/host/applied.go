@@ -3,6 +3,9 @@ package host
 import (
 	"fmt"
 	"slices"
+	"strconv"
+
+	"distsim/internal/guests/observed"
 )
 
 // A guest cannot call sim.Env.Applied, so it shows the arguments in two fields of its view.
@@ -11,29 +14,24 @@ const (
 	valueField    = "applied_value"
 )
 
-// reportApplied follows a line or a state that has set the value.
-func (n *node) reportApplied() {
-	position := n.logs.field(positionField)
-	value := n.logs.field(valueField)
-	if !position.numeric || position.number < 0 {
-		n.reject("Views or State", fmt.Sprintf("the field %s needs its position in the field %s, as a whole number, but that has %q", valueField, positionField, position.text))
-		return
+// reportApplied takes the texts of those fields. It ignores what a server shows before it has applied anything: no value,
+// or no position, or a negative one.
+func (n *node) reportApplied(position, value string) {
+	null := observed.Text(nil)
+	number, err := strconv.ParseInt(position, 10, 64)
+	switch {
+	case value == "" || value == null || position == null || number < 0:
+	case err != nil:
+		n.reject("Views or State", fmt.Sprintf("the field %s needs its position in the field %s, as a whole number, but that has %q", valueField, positionField, position))
+	default:
+		n.proc.Applied(uint64(number), value)
 	}
-	n.proc.Applied(uint64(position.number), value.text)
 }
 
-// field is zero if it has not been set.
-func (l *logs) field(name string) field {
+// textOf is "" for a field that has not been set.
+func (l *logs) textOf(name string) string {
 	if i := slices.IndexFunc(l.fields, func(f field) bool { return f.name == name }); i >= 0 {
-		return l.fields[i]
+		return l.fields[i].text
 	}
-	return field{}
-}
-
-// endFields follows the fields that one line or state has set.
-func (l *logs) endFields() {
-	if l.hasNewValue {
-		l.hasNewValue = false
-		l.applied()
-	}
+	return ""
 }

@@ -44,8 +44,7 @@ type logs struct {
 	fields   []field            // in the order in which they were first set
 	machine  *guests.Machine    // learns of their names; may be nil
 
-	hasNewValue bool // see endFields
-	applied     func()
+	applied func(position, value string) // see applied.go
 
 	statePrefix []byte
 	state       stateText
@@ -146,12 +145,13 @@ func (l *logs) line(printed []byte) {
 		for _, name := range slices.Sorted(maps.Keys(p.Set)) {
 			l.set(name, p.Set[name])
 		}
+		if i := p.Match.SubexpIndex(valueField); i >= 0 && groups[i] != nil {
+			l.applied(l.textOf(positionField), l.textOf(valueField))
+		}
 	}
-	l.endFields()
 }
 
 func (l *logs) set(name, text string) {
-	l.hasNewValue = l.hasNewValue || name == valueField
 	number, err := strconv.ParseInt(text, 10, 64)
 	f := field{name, text, number, err == nil}
 	if i := slices.IndexFunc(l.fields, func(f field) bool { return f.name == name }); i >= 0 {

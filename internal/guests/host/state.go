@@ -75,7 +75,9 @@ func (n *node) showState() {
 		return
 	}
 	state.Show(n.state, n.logs.set)
-	n.logs.endFields()
+	if value, shown := state.Fields[valueField]; shown {
+		n.reportApplied(n.logs.textOf(positionField), observed.Text(value))
+	}
 	n.state = state
 	n.machine.ShowedState = true
 }

@@ -4,14 +4,16 @@ package schedule
 const LastPlainSeed = 1_000_000
 
 // ShortRuns returns the number of short runs for each long one, with which they get about two thirds of the work.
-// The arguments are the work of one run of each kind.
+// The arguments are the work of one run of each kind. It has only a few values, so that a small change of a program
+// seldom changes which seeds are short. No distance between long runs is a multiple of settlePeriod.
 func ShortRuns(short, long uint64) uint64 {
-	const most = 31
-	n := min(max(2*long/max(short, 1), 1), most)
-	if (n+1)%settlePeriod == 0 { // no long run would wait for late effects
-		n++
+	wanted := 2 * long / max(short, 1)
+	for _, n := range []uint64{1, 3, 7, 15} {
+		if wanted <= n*3/2 {
+			return n
+		}
 	}
-	return n
+	return 31
 }
 
 // mixesLengths reports whether a seed is among those of which only some take a row of the table.

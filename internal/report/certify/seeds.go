@@ -33,6 +33,9 @@ const (
 	mostSeeds   = 3000
 	guestSeeds  = 20        // for a baseline, and for a search
 	freshSeeds  = 1_000_000 // the seeds after a change follow this one
+
+	// With guests they follow this one, so that no short runs take the place of the recipes; see schedule.LastPlainSeed.
+	freshGuestSeeds = 1000
 )
 
 // MeasureSeeds counts the failures among the first seeds, with the parameters of the plan's Expect.Seeds, and adds them to
@@ -137,8 +140,11 @@ func searchedSeeds(s *faults.Seeds) int {
 
 // otherSeeds is the sample of the seeds that have not run before. Unless they are needed as evidence, they only search.
 func (s *sampler) otherSeeds(p faults.Plan, needed bool) sample {
-	was := p.Expect.Seeds
-	others := sample{plan: func(i int) faults.Plan { return nthSeed(p, freshSeeds+uint64(1+i)) }, runs: searchedSeeds(was), broken: 1, records: huntRecords}
+	was, fresh := p.Expect.Seeds, uint64(freshSeeds)
+	if s.result.Cost().Costly {
+		fresh = freshGuestSeeds
+	}
+	others := sample{plan: func(i int) faults.Plan { return nthSeed(p, fresh+uint64(1+i)) }, runs: searchedSeeds(was), broken: 1, records: huntRecords}
 	others.enough, others.recipe = EnoughSeeds(was), was.Recipe
 	if s.result.Cost().Costly {
 		others.runs = min(others.runs, guestSeeds)
