@@ -77,7 +77,7 @@ func (b *batches) prepare(t *rapid.T) bool {
 	recorded := isRecorded(t)
 	switch {
 	case listed && b.shrinking:
-		return recorded || isLogged(t) || b.hasTimeToShrink()
+		return !isCandidate(t) || b.hasTimeToShrink()
 	case listed: // a fail file
 		return b.earlier == 0
 	case recorded: // rapid repeats the check that has failed
@@ -95,6 +95,9 @@ func (b *batches) prepare(t *rapid.T) bool {
 	}
 	return true
 }
+
+// isCandidate reports whether rapid, while it shrinks, tries a new input. Its other calls repeat one that has failed.
+func isCandidate(t *rapid.T) bool { return listedInput(t) != nil && !isRecorded(t) && !isLogged(t) }
 
 func (b *batches) continuesSeed() bool { return b.earlier > 0 }
 

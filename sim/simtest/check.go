@@ -157,6 +157,9 @@ func (h *search) drawPlans(t *testing.T, property func(*rapid.T)) {
 		var passes uint64
 		limited := func(rt *rapid.T) {
 			rt.Helper()
+			if h.inputBudget.isSpent() && isCandidate(rt) { // rapid would spend its whole time on drawing them
+				return
+			}
 			if h.failing != nil || b.shrinking || !h.isOver(t) {
 				property(rt)
 			}
