@@ -118,7 +118,7 @@ func (p *modelPart) check(budget Budget) Result {
 	if r.Verdict == Violated && !p.guessing && p.startGuessing() {
 		r = p.search(budget)
 	}
-	r.Detail = strings.TrimSuffix(r.Detail, whateverOthers) // only their real outputs were tried
+	r.Detail = strings.TrimSuffix(r.Detail, whateverOthers) // without history.Unknown, only their real outputs were tried
 	if r.Verdict == Violated {
 		assumption := p.assumption() // first, since a further search changes the notes
 		p.addState(&r)

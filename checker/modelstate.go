@@ -28,7 +28,7 @@ func (p *modelPart) addState(r *Result) {
 	m, culprit := p.model, r.Ops[0]
 	call := culprit.Input.(modelCall)
 	r.Evidence.Fact = r.Anomaly + " to " + call.verb()
-	order, state, found := p.legalOrder(culprit.Returned - 1)
+	order, state, found := p.orderBefore(culprit)
 	if !found || m.allows(state, call) {
 		return
 	}
@@ -62,10 +62,11 @@ func (p *modelPart) addState(r *Result) {
 	}
 }
 
-// legalOrder is one of the operations that have returned by a moment, with the state after it.
-func (p *modelPart) legalOrder(until uint64) (order []transition, state any, found bool) {
+// orderBefore is a legal order of the operations that have returned before the culprit, with the state after it. If one of
+// them has seen the culprit's effect, the order ends before that effect.
+func (p *modelPart) orderBefore(culprit history.Op) (order []transition, state any, found bool) {
 	s, _ := withDefaults(erase(p.spec())) // it has all that is required
-	view := (&inquiry{spec: s, ops: p.ops}).view(until, nil)
+	view := (&inquiry{spec: s, ops: p.ops}).view(culprit.Returned-1, nil)
 	search := s.newDescent(view, allowance{steps: int64(attemptBudget), perOp: stepsPerOp})
 	f := search.decide()
 	p.model.work += f.work
@@ -78,7 +79,10 @@ func (p *modelPart) legalOrder(until uint64) (order []transition, state any, fou
 	}
 	state = p.model.initial()
 	for _, i := range search.order() {
-		next, _ := p.step(state, view[i].Input.(modelCall), modelOutput{}, false)
+		if view[i].ID == culprit.ID {
+			break
+		}
+		next, _ := p.step(state, view[i].Input.(modelCall), modelOutput{}, view[i].Outcome == history.OK)
 		order, state = append(order, transition{whole[view[i].ID], state, next}), next
 	}
 	return order, state, true

@@ -9,6 +9,7 @@ import (
 
 	"distsim/checker"
 	"distsim/sim/history"
+	"distsim/testdata/generators/histories"
 )
 
 // total is the state of a counter whose operations add their input, and return the sum.
@@ -49,6 +50,17 @@ func TestAViolationShowsTheStateOfTheModel(t *testing.T) {
 		if r := results[0]; !strings.HasSuffix(r.Detail, c.detail) || r.Evidence.Fact != c.fact || len(r.Ops) != c.ops {
 			t.Errorf("got %q, %q and %v; want %q, %q and %d operations", r.Detail, r.Evidence.Fact, r.Ops, c.detail, c.fact, c.ops)
 		}
+	}
+}
+
+func TestAnAnswerThatSawARepeatedEffectIsNotBlamed(t *testing.T) {
+	h := []history.Op{histories.Done(1, 1, 1, 6, 2, 4), histories.Done(2, 1, 2, 3, 0, 2)}
+	results, err := checker.Porcupine(h, totals(), 0, history.Unknown)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if r := results[0]; r.Ops[0].ID != h[0].ID || !strings.HasSuffix(r.Detail, "after one more effect of c1#1") {
+		t.Errorf("got %q about %v", r.Detail, r.Ops)
 	}
 }
 

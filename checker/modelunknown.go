@@ -28,8 +28,13 @@ type callNotes struct {
 }
 
 // step is the Step of a partition's specification.
-func (p *modelPart) step(state any, c modelCall, _ modelOutput, _ bool) (any, bool) {
+func (p *modelPart) step(state any, c modelCall, _ modelOutput, known bool) (any, bool) {
 	m, n := p.model, p.notes[c.notes]
+	if !known && !c.unknown && m.unknown == history.Unknown { // an explanation has put its answer in doubt
+		if next, ok := m.probe(state, c.in, m.unknown); ok && m.differ(next, state) {
+			return m.newStates(state, next), true
+		}
+	}
 	next, ok := m.step(state, c)
 	if !c.unknown {
 		if ok {

@@ -48,8 +48,8 @@ func TestShortRunsHaveFewFaultsAndReplay(t *testing.T) {
 	}
 }
 
-// asker makes so many requests to n1.
-var asker = guest.FuncWith(func(n int) {
+// inquirer makes so many requests to n1.
+var inquirer = guest.FuncWith(func(n int) {
 	for range n {
 		time.Sleep(100 * time.Millisecond)
 		guest.Do("ask", func() (string, error) { return request("n1", "ask") })
@@ -59,11 +59,11 @@ var asker = guest.FuncWith(func(n int) {
 func TestOnlyLongRunsWaitForLateEffects(t *testing.T) {
 	needGuests(t)
 	cfg := simtest.Standard()
-	cfg.Audit = asker(1).Node()
+	cfg.Audit = inquirer(1).Node()
 	run := func(seed uint64) faults.Plan {
 		return simtest.Try(cfg, seed, func(w *sim.World) {
 			w.AddServer(primary.Node())
-			w.AddClient(asker(20).Node())
+			w.AddClient(inquirer(20).Node())
 		}).Plan
 	}
 	var short, long uint64
