@@ -172,6 +172,7 @@ func internalArrows() []Arrow {
 			"files from elsewhere come in any encoding"},
 		{internal + "text/phrase", []string{"std", text, own + "sim"},
 			"an event reads the same in every report"},
+		{internal + "text/exactjson", []string{"std", lazyRegexp}, "guests link it, so it compiles no expression at their boot"},
 		{internal + "text/words", []string{"std", text, lazyRegexp, own + "sim"},
 			"a log line reads the same in every report"},
 		{jepsen, []string{"std", text, history},
