@@ -59,6 +59,7 @@
 // A sequence (planner_sequence.go) injects faults into replicas in a fixed order, and waits for progress between them.
 // A script (planner_script.go) also waits for elections (planner_cluster.go). Scripts set up the known hard cases of
 // leader election (planner_elections.go), of leases (planner_leases.go) and of clocks (planner_handovers.go).
+// The script of a short run (planner_short.go) has only a few faults, and is played once.
 //
 // The episodes planner (planner_episodes.go) aims a fault at one kind of request, and waits for the service to recover
 // before it injects the next. Package run uses it instead of Generate for some seeds of a service. It also uses it for

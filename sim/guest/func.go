@@ -29,11 +29,8 @@ import (
 // test. Call Func to initialize a package-level variable; elsewhere it panics.
 func Func(main func()) Program { return declare("Func", main) }
 
-// FuncWith is like [Func], for a function that takes an input, such as the operations that rapid has drawn for a client:
-//
-//	var client = guest.FuncWith(func(steps []Step) { … })
-//
-//	w.AddClient(client(steps).Node())
+// FuncWith is like [Func], for a function that takes an input, such as the operations that rapid has drawn for a client.
+// Its result returns the program for one input; docs/programs/properties.md has an example.
 //
 // Each incarnation gets its own copy. That travels as JSON, so the type In needs exported fields; otherwise
 // [Program.Node] panics.

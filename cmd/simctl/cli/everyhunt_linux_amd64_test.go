@@ -101,7 +101,7 @@ func (c *huntCell) limits() {
 		out := c.hunt("--for 1ns")
 		out.exits(out.code, `no seed was run|PASS, .* in seed 1\n`)
 	} else {
-		c.hunt("SIM_TIME=1ns").exits(0, `in (seed 1|1 plan|10 plans)\n`)
+		c.hunt("SIM_TIME=1ns").exits(0, `in (seed 1|1 plan|10 plans with 1 input)\n`)
 		c.hunt("SIM_CPU_TIME=1ns").exits(0, "the budget of 1ns of CPU time")
 	}
 	c.goTest = ""

@@ -44,6 +44,7 @@
 //	recovered.go   the panics that net/http has recovered and logged
 //	console.go     standard input and output as a protocol
 //	state.go       the state that it shows to invariants
+//	applied.go     the entries of its log that it has applied
 //	operations.go  the operations that a client records
 //	history.go     those that a native program appends to $SIM_HISTORY
 //	recorded.go    all of them, in a file for the audit
