@@ -3,9 +3,11 @@ package checker
 import (
 	"fmt"
 	"reflect"
+	"slices"
 	"strings"
 
 	"distsim/internal/check/visualize"
+	"distsim/internal/evidence"
 	"distsim/sim/history"
 )
 
@@ -61,6 +63,18 @@ func unwrapped(o history.Op) history.Op {
 		o.Asked, o.Output = call, visualize.Described(output)
 	}
 	return o
+}
+
+// answersUntil describes the latest answers up to a moment, for the rows of a report. It is nil if the model has no words.
+func (p *modelPart) answersUntil(until uint64) (answers []evidence.Answer) {
+	const most = 100
+	for _, o := range slices.Backward(p.ops) {
+		if p.model.DescribeOperation != nil && o.Outcome == history.OK && o.Returned <= until && len(answers) < most {
+			call, output := o.Input.(modelCall).words()
+			answers = append(answers, evidence.Answer{Returned: o.Returned, Call: call, Output: output})
+		}
+	}
+	return answers
 }
 
 // drawn is the partition with the model's descriptions.

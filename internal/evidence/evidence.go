@@ -9,6 +9,7 @@ package evidence
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -30,6 +31,9 @@ type Evidence struct {
 
 	// Fact narrows the name of the cause, and is the same in all seeds: "duplicate mail". Error follows it there, without its values.
 	Fact, Error string
+
+	// Answers are the latest ones about the same object, in the words of a Porcupine model.
+	Answers []Answer `json:",omitempty"`
 
 	OfAudit bool   // it is only about work that an audit has submitted
 	Stack   string // as it was reported, if the finding has that of its chain of waits instead
@@ -61,6 +65,20 @@ type Evidence struct {
 
 	// Note says what has come of late work when the run went on. The detail ends with it; see WithNote.
 	Note string
+}
+
+// An Answer is an operation that has succeeded at a record.
+type Answer struct {
+	Returned     uint64
+	Call, Output string
+}
+
+// AnswerAt returns the one of Answers that a record ends.
+func (e *Evidence) AnswerAt(record uint64) (_ Answer, found bool) {
+	if i := slices.IndexFunc(e.Answers, func(a Answer) bool { return a.Returned == record }); i >= 0 {
+		return e.Answers[i], true
+	}
+	return Answer{}, false
 }
 
 // Symptomf is the evidence with a symptom.

@@ -31,6 +31,7 @@ type Job struct {
 	Kind     Kind
 	File     string      // of a saved plan, or that of a known cause
 	From, To uint64      // of seeds
+	Extra    bool        // its runs accompany those seeds
 	Plan     faults.Plan // of a rerun
 	Cause    string      // of a rerun; "": it is that of an undecided seed
 	Number   int         // of that cause, from 1

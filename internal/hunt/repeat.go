@@ -59,7 +59,7 @@ func (s *Session) WantsRepeat() bool {
 	if s.ended && s.Repeat.AtEnd && !s.failed && !s.halted && !s.TooSlow() {
 		after = 1
 	}
-	return !s.repeated && after > 0 && max(s.ran, s.offered) >= after
+	return !s.repeated && after > 0 && max(s.ran-s.extra, s.offered) >= after
 }
 
 // RepeatIsDue reports, once, that it is time to call Retrace. Drive asks after each job of seeds.

@@ -76,6 +76,9 @@ func (s *Session) Enter(job Job, r Result) (Standing, []Symptom) {
 	switch job.Kind {
 	case Seeds:
 		s.enterSeed(r, standing)
+		if job.Extra && !r.Further {
+			s.extra++
+		}
 	case Saved:
 		s.Known.CountPlan(namesOf(r.Symptoms))
 		tried := savedPlan(job.File, standing, fresh)

@@ -45,6 +45,7 @@ type Session struct {
 
 	mu      sync.Mutex
 	ran     uint64 // seeds that were entered
+	extra   uint64 // of those, the ones of jobs with Extra
 	offered uint64 // seeds in batches, of which the front end may leave some out
 	work    uint64 // of their runs; see CountedWork
 	hangs   int

@@ -40,15 +40,16 @@ func Check(t *testing.T, cfg Config, build func(w *sim.World)) {
 func (h *search) checkPlans(t *testing.T) {
 	t.Helper()
 	plans := h.plans(t)
-	h.workers.draws = func(c check) (uint64, bool) {
+	h.workers.draws = func(c check) (drawn, bool) {
 		plan := plans.Example(int(c.Seed))
-		return plan.Seed, isSeedPlan(plan)
+		return drawn{Seed: plan.Seed}, isSeedPlan(plan)
 	}
 	h.check(t, func(t *rapid.T) {
 		t.Helper()
-		seed := seedOf(t)
-		h.workers.check = check{seed, seed - h.workers.check.Seed}
-		h.tryDrawn(t, plans.Draw(t, "plan"))
+		h.workers.beginCheck(t)
+		plan := plans.Draw(t, "plan")
+		h.workers.drawn = drawn{Seed: plan.Seed}
+		h.tryDrawn(t, plan)
 	})
 }
 

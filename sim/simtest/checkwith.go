@@ -30,14 +30,29 @@ func CheckWith[In any](t *testing.T, cfg Config, inputs *rapid.Generator[In], bu
 	}
 	h := &inputSearch{search: newSearch(t, cfg, nil), searched: map[[2]int]bool{}, extents: map[string]extent{}}
 	h.cfg.input = inputOf(inputs, build)
+	draw := func(t *rapid.T) (d drawn, err error) {
+		t.Helper()
+		d.Seed = seeds().Draw(t, "seed")
+		d.Input, err = encode(inputs.Draw(t, "input"))
+		return d, err
+	}
+	h.workers.draws = func(c check) (d drawn, ok bool) {
+		defer func() { _ = recover() }() // the generator will fail again in its own check
+		d = rapid.Custom(func(t *rapid.T) drawn {
+			d, _ := draw(t)
+			return d
+		}).Example(int(c.Seed))
+		return d, d.Input != ""
+	}
 	h.check(t, func(t *rapid.T) {
 		t.Helper()
-		seed := seeds().Draw(t, "seed")
-		text, err := encode(inputs.Draw(t, "input"))
+		h.workers.beginCheck(t)
+		d, err := draw(t)
 		if err != nil {
 			fatalf(t, "simtest: %v", err)
 		}
-		h.tryInput(t, seed, text)
+		h.workers.drawn = d
+		h.tryInput(t, d.Seed, d.Input)
 	})
 }
 

@@ -55,6 +55,9 @@ func (r *runner) runs() (text string) {
 	default:
 		text = "seeds " + o.gaps.Text(o.from, r.last)
 	}
+	if r.shortRuns > 0 {
+		text += " and " + count(r.shortRuns, "short run")
+	}
 	if r.order.noFaults {
 		text += " without faults"
 	}

@@ -105,7 +105,7 @@ func (r *runner) runSeed(t *testing.T, job seedJob) (p *passed) {
 
 // pass is what runner.judge does for a seed that passes.
 func (r *runner) pass(t *testing.T, job seedJob) *passed {
-	a := attempt{job: hunt.Job{Kind: hunt.Seeds}, plan: seedPlan(job.Seed)}
+	a := attempt{job: hunt.Job{Kind: hunt.Seeds}, plan: job.plan()}
 	tr, err := r.execute(t, a, run.Options{})
 	if err != nil {
 		r.erred.Store(err != errSkipped)
@@ -120,5 +120,5 @@ func (r *runner) pass(t *testing.T, job seedJob) *passed {
 	if slices.ContainsFunc(o.Result.Coverage.Damage, func(d run.Damage) bool { return d.Plan != nil }) { // the test saves that plan
 		return nil
 	}
-	return &passed{Hash: o.Result.Hash, Work: hunt.CountedWork(o.Result), Seen: sightingOf(o, &r.seen.workload), HasBaseline: r.cfg.learned() != nil}
+	return &passed{Hash: o.Result.Hash, Work: hunt.CountedWork(o.Result), Seen: sightingOf(o, &r.seen.workload), HasBaseline: r.hasBaseline(a.plan)}
 }

@@ -10,6 +10,8 @@ import (
 	"testing"
 	"time"
 
+	"pgregory.net/rapid"
+
 	"distsim/faults"
 	"distsim/internal/hunt"
 	"distsim/internal/hunt/remote"
@@ -25,15 +27,30 @@ type seedJob struct {
 	Seed  uint64
 	Place uint64 // among the runs of the hunt, from 0
 	Check check  // of rapid, that has drawn the seed
+	Drawn drawn  // by that check
+}
+
+// drawn is what a check of rapid runs: one seed, or for an input, seedsPerInput from that one on.
+type drawn struct {
+	Seed  uint64
+	Input string // "": the test has none
+}
+
+func (j seedJob) plan() faults.Plan {
+	if j.Drawn.Input == "" {
+		return seedPlan(j.Seed)
+	}
+	return withParam(seedPlan(j.Seed), inputParam, j.Drawn.Input)
 }
 
 // workers are those of one hunt.
 type workers struct {
 	stack []uintptr // of the call of simtest
 
-	// draws predicts the seed of one of rapid's checks, and check is the current one. It is nil for numbered seeds.
-	draws func(check) (seed uint64, ok bool)
-	check check
+	// draws predicts one of rapid's checks. It is nil for numbered seeds.
+	draws func(check) (_ drawn, ok bool)
+	check check // the current one
+	drawn drawn // by that
 
 	command  *remote.Command // nil until the test is known to allow workers
 	taken    int             // processors
@@ -62,10 +79,12 @@ const chunkTime = 25 * time.Millisecond
 // jobOf returns the job of an attempt that is a whole seed.
 func (r *runner) jobOf(a attempt) (_ seedJob, ok bool) {
 	w := r.workers
-	if w == nil || w.off || r.parallel || a.job.Kind != hunt.Seeds || !isSeedPlan(a.plan) {
+	if w == nil || w.off || r.parallel || a.job.Kind != hunt.Seeds {
 		return seedJob{}, false
 	}
-	return seedJob{Seed: a.plan.Seed, Place: r.placeOf(a), Check: w.check}, !r.hunt.Drawn || w.draws != nil
+	job := seedJob{Seed: a.plan.Seed, Place: r.placeOf(a), Check: w.check, Drawn: w.drawn}
+	isWholeSeed := a.plan.Faults == nil && slices.Equal(a.plan.Params, job.plan().Params)
+	return job, isWholeSeed && (!r.hunt.Drawn || w.draws != nil)
 }
 
 // noteSample is told of each seed that has passed in this process, before it is entered.
@@ -104,7 +123,7 @@ func (r *runner) adopt(a attempt) bool {
 	p, begun := w.ahead.Take()
 	watch.Stop()
 	r.hunt.Limits.Before.CPU = w.pool.CPUTime()
-	if p == nil || r.learnsFrom(p) {
+	if p == nil || r.learnsFrom(p, a.plan) {
 		if begun {
 			w.wasted++
 		}
@@ -121,8 +140,23 @@ func (r *runner) adopt(a attempt) bool {
 // learnsFrom reports whether a seed may leave more in the test's process than its sums. The summary describes the baseline, which
 // the first seed that needs it makes. And which witnesses a run looks for depends on all earlier runs, of which the worker has
 // known only some.
-func (r *runner) learnsFrom(p *passed) bool {
-	return p.HasBaseline && r.cfg.learned() == nil || r.seen.Coverage.Witnesses.Learns(p.Seen.Coverage.Witnesses)
+func (r *runner) learnsFrom(p *passed, plan faults.Plan) bool {
+	return p.HasBaseline && !r.hasBaseline(plan) || r.seen.Coverage.Witnesses.Learns(p.Seen.Coverage.Witnesses)
+}
+
+// hasBaseline reports whether this process has learned that of the test, or that of a plan's input.
+func (r *runner) hasBaseline(plan faults.Plan) bool {
+	if r.cfg.input == nil {
+		return r.cfg.learned() != nil
+	}
+	cfg, _, _, err := r.cfg.bound(plan)
+	return err == nil && cfg.learned() != nil
+}
+
+// beginCheck is called before a check of rapid draws anything.
+func (w *workers) beginCheck(t *rapid.T) {
+	seed := seedOf(t)
+	w.check = check{seed, seed - w.check.Seed}
 }
 
 // shareKnown is for the goroutines that talk to the workers.
@@ -132,14 +166,26 @@ func (r *runner) shareKnown() {
 
 // jobAfter predicts the next job, unless the hunt will probably end before it.
 func (r *runner) jobAfter(job seedJob) (next seedJob, ok bool) {
+	if !r.hunt.Drawn {
+		numbered, short := r.companionAfter(job.Seed)
+		if short != 0 {
+			return seedJob{Seed: short, Place: r.order.index(short)}, true
+		}
+		job.Seed, job.Place = numbered, r.order.index(numbered)
+	}
 	left, _ := r.hunt.Outlook()
 	next.Place = job.Place + 1
 	if next.Place >= r.started.Load()+left {
 		return next, false
 	}
+	if job.Drawn.Input != "" && job.Seed+1 < job.Drawn.Seed+seedsPerInput {
+		next.Seed, next.Check, next.Drawn = job.Seed+1, job.Check, job.Drawn
+		return next, true
+	}
 	if r.hunt.Drawn {
 		next.Check = job.Check.next()
-		next.Seed, ok = r.workers.draws(next.Check)
+		next.Drawn, ok = r.workers.draws(next.Check)
+		next.Seed = next.Drawn.Seed
 		return next, ok
 	}
 	next.Seed = r.order.gaps.Skip(job.Seed + r.order.shard.Step())

@@ -75,6 +75,7 @@ type Teller struct {
 	events           []*activity.Event // likewise; see wholeRun
 	calls            *activity.Causes  // likewise
 	replicas         []replicaChange
+	inHand           sim.Violation
 	keep             []string       // words of the violation in hand that a cut must spare
 	halfOpen         []halfOpenWait // those of the stall in hand
 	names            *nodenames.Names

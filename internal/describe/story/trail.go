@@ -145,6 +145,9 @@ func (t *Teller) ended(r *sim.Record) moment {
 	text, why := guesttrace.CutError(r.Text)
 	_, text, _ = strings.Cut(text, " ")
 	call, result, _ := strings.Cut(text, " -> ")
+	if a, found := t.inHand.Evidence.AnswerAt(r.Seq); found {
+		call, result = a.Call, a.Output
+	}
 	switch {
 	case why == "":
 		result = "= " + t.value(result)

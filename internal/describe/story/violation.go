@@ -61,6 +61,7 @@ const mostNamed = 4
 // withSubject completes a violation with its record, and with the key, lock or ID that it is about.
 func (t *Teller) withSubject(v sim.Violation, ops []history.Op) sim.Violation {
 	v.Seq = cmp.Or(v.Seq, t.trace.Len) // a verdict on the whole run
+	t.inHand = v
 	if len(ops) > 0 {
 		v.Subject = subject(ops)
 		if s, ok := serviceOf(v); ok && s.clue != "" {

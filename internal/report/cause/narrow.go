@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"distsim/checker"
-	"distsim/internal/evidence"
 	"distsim/internal/lazyregexp"
 	"distsim/internal/run"
 )
@@ -20,12 +19,9 @@ func isNamed(r *run.Result, f *run.Finding, name string) bool {
 	if now := narrowIn(r, f); now == name || hasMoreMasks(now, name) {
 		return true
 	}
-	plain := *f
+	plain := withoutGuess(*f)
 	plain.Evidence.OwnAnomaly = ""
-	if plain.Evidence.Anomaly == evidence.Unexplainable {
-		plain.Evidence.Fact = ""
-	}
-	return narrowIn(r, &plain) == name
+	return narrowIn(r, plain) == name
 }
 
 // Current gives the names that a plan has recorded as a run has them now. One that the run lacks stays as it is.

@@ -5,6 +5,7 @@ import (
 
 	"distsim/checker"
 	"distsim/faults"
+	"distsim/internal/evidence"
 	"distsim/internal/run"
 	"distsim/internal/shrink/reduce"
 )
@@ -19,13 +20,36 @@ func First(r *run.Result, property string) string {
 	return ""
 }
 
+// ToKeep is the name that shrinking keeps by default. It is First without the guess about a Porcupine model's answer, since
+// that may change with the operations of a run.
+func ToKeep(r *run.Result, property string) string {
+	for _, f := range r.Findings {
+		if f.Property == property && f.Verdict.Broken() {
+			return narrowIn(r, withoutGuess(f))
+		}
+	}
+	return ""
+}
+
+func withoutGuess(f run.Finding) *run.Finding {
+	if f.Evidence.Anomaly == evidence.Unexplainable {
+		f.Evidence.Fact = ""
+	}
+	return &f
+}
+
+// hasCause reports whether a name is that of a finding, with or without the guess.
+func hasCause(f run.Finding, nodes []string, name string) bool {
+	return Narrow(&f, nodes) == name || f.Evidence.Anomaly == evidence.Unexplainable && Narrow(withoutGuess(f), nodes) == name
+}
+
 // Lead returns a result in which a cause comes first, and stands for its property. Reports then tell that one.
 // It returns r itself if nothing has to change.
 func Lead(r *run.Result, name string) *run.Result {
 	if len(r.Findings) < 2 {
 		return r
 	}
-	at := slices.IndexFunc(r.Findings, func(f run.Finding) bool { return narrowIn(r, &f) == name })
+	at := slices.IndexFunc(r.Findings, func(f run.Finding) bool { return hasCause(f, nodeNames(r), name) })
 	if at < 0 {
 		return r
 	}
@@ -54,7 +78,7 @@ func Leading(s reduce.Subject, name string) reduce.Subject {
 // property is inconclusive. Otherwise a failure could shrink to another one, which may even be known.
 func Only(s reduce.Subject, failed *run.Result, property, name string) (reduce.Subject, *run.Result) {
 	only := func(r *run.Result) *run.Result {
-		if slices.ContainsFunc(r.Findings, func(f run.Finding) bool { return f.Property == property && narrowIn(r, &f) == name }) {
+		if slices.ContainsFunc(r.Findings, func(f run.Finding) bool { return f.Property == property && hasCause(f, nodeNames(r), name) }) {
 			return Lead(r, name)
 		}
 		out := *r
@@ -69,7 +93,7 @@ func Only(s reduce.Subject, failed *run.Result, property, name string) (reduce.S
 	nodes, whole := nodeNames(failed), s.Run
 	s.Run = func(plan faults.Plan, o run.Options) (*run.Result, error) {
 		if ask := o.Shortcuts.Minimize; ask != nil {
-			ask.Keeps = func(f *run.Finding) bool { return Narrow(f, nodes) == name }
+			ask.Keeps = func(f *run.Finding) bool { return hasCause(*f, nodes, name) }
 		}
 		return whole(plan, o)
 	}

@@ -36,8 +36,8 @@
 // Only if it finds no plain plan does it edit the schedule itself; see internal/shrink/reorder. It does not do so under the faults of a plain
 // plan, since late messages then replace the partition that explains the failure.
 //
-// With guests, Reduce shrinks scenes as scenes: it plays a few of them at the start of runs with other seeds, and removes single faults
-// from a short run that fails.
+// With guests, Reduce first looks for a short run with the same failure (shortrun.go). It then shrinks scenes as scenes:
+// it plays a few of them at the start of runs with other seeds, and removes single faults from a short run that fails.
 //
 // A fault is moved rather than isolated. With guests a search has only about 60 reruns, and removing an early fault makes
 // the decisive one miss its sync or packet. But a run is unchanged up to the first fault that is removed. So shrinking

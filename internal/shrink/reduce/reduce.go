@@ -33,8 +33,11 @@ var ErrHangs = errors.New("a run that hangs cannot be shrunk: each attempt would
 // plan if a run of handlers then is still large. Growing has a budget of its own, of up to a few times Options.Budget.
 // Unlike [Minimize], it pins no schedule.
 func Reduce(s Subject, failing *run.Result, property string, o Options) (shrink.Found, error) {
+	if failing.Cost().Costly {
+		return reduceCostly(s, failing, property, o)
+	}
 	left, err := removeOnly(s, failing, property, o)
-	if err != nil || failing.Cost().Costly || left.Small() || left.CutShort || o.KeepClients {
+	if err != nil || left.Small() || left.CutShort || o.KeepClients {
 		return left, err
 	}
 	r, err := s.Run(failing.Plan, run.Options{Records: true})
