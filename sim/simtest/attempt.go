@@ -10,6 +10,7 @@ import (
 	"distsim/internal/evidence"
 	"distsim/internal/hunt"
 	"distsim/internal/plan/down"
+	"distsim/internal/report/cause"
 	"distsim/internal/resources/overrun"
 	"distsim/internal/run"
 )
@@ -88,8 +89,7 @@ func (r *runner) judge(t testing.TB, a attempt) (*Outcome, hunt.Standing, error)
 		r.seen.enter(o)
 		r.ballast.after(r.started.Load())
 	}
-	onlyCounted := isSeed && hunt.OutOfBudget(o.Result) && !o.Result.Verdict().Broken()
-	if o.Failed() && !onlyCounted {
+	if o.Failed() && !(isSeed && r.onlyCounts(o)) {
 		since := overrun.Stopwatch()
 		tr.again = r.listening(t, tr.again)
 		record := func() { o = r.chooseFailure(o.recorded(tr), tr, a) }
@@ -99,6 +99,20 @@ func (r *runner) judge(t testing.TB, a attempt) (*Outcome, hunt.Standing, error)
 		o.since = since
 	}
 	return o, r.enter(o, a, false), nil
+}
+
+// onlyCounts reports whether a failed seed needs no second run with records. With guests that run and its stories can cost
+// more than the search, so they are left to the report of its cause. A known cause of an older name may need them, though.
+func (r *runner) onlyCounts(o *Outcome) bool {
+	if hunt.OutOfBudget(o.Result) && !o.Result.Verdict().Broken() {
+		return true
+	}
+	if !o.Result.Cost().Costly || len(o.Result.Further) > 0 || o.endsSweep() || o.tooLong() {
+		return false
+	}
+	fresh := r.hunt.Fresh(o.symptoms())
+	mayBeKnown := len(r.hunt.Known) > 0 && cause.NeedsStories(o.Result)
+	return len(fresh) == 0 || r.hunt.KeepGoing && fresh[0].Violated() && !mayBeKnown
 }
 
 // firstRun executes a plan, and names its seed if that takes long.

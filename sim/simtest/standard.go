@@ -39,7 +39,8 @@ import (
 //
 // With guests, a long fault lasts up to a minute, or up to Faults.Long if you set that. About one seed in three lets
 // the servers run for minutes before the clients and faults begin. The number of restarts is limited, so that a seed
-// costs at most about as much as three runs without faults.
+// costs at most about as much as three runs without faults. Unless you choose the seeds, short runs with up to three
+// faults get a part of the time; see docs/programs/guest-runs.md.
 //
 // Disks keep what was synced. Clocks are exact unless you call [Config.WithClockSkew], and clients do not crash unless
 // you call [Config.WithClientCrashes]. No connection hangs forever unless you call [Config.WithDroppedConnections].

@@ -20,6 +20,8 @@
 //	durable.go   changes that were confirmed before they were on disk
 //	handover.go  work that a server took and then lost
 //	stops.go     crashes, exits and kills
+//	busy.go      requests that servers repeat without a pause, for the outline of a stall
+//	echoes.go    log lines that only repeat a fault
 //	calls.go     failed calls and unread grants, for an outline
 //	repeats.go   one row for events that say the same
 package follow

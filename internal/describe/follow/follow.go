@@ -49,6 +49,7 @@ func From(t *sim.Trace, events []*activity.Event, v Violation, n int) []*Event {
 	f.byHandover(v.Missing)
 	f.byID(v)
 	f.hideBefore(v)
+	f.hideEchoes(v)
 	for _, e := range f.events {
 		for _, c := range clues {
 			if !c.Small() && (c.Identifier() || strings.Contains(e.Content, `"`+c.Text+`"`)) {

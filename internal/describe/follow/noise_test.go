@@ -9,6 +9,7 @@ import (
 
 	"distsim/internal/describe/activity"
 	"distsim/internal/text/words"
+	"distsim/sim"
 )
 
 func TestLinesOfEveryBootAreLeftOut(t *testing.T) {
@@ -102,5 +103,24 @@ func TestUndecodedBytesAreQuotedByLength(t *testing.T) {
 		if got := words.Quote(text, 100); got != want {
 			t.Errorf("%s is quoted as %s, want %s", text, got, want)
 		}
+	}
+}
+
+func TestServersThatCannotReachEachOtherAreLeftOut(t *testing.T) {
+	tell := func(servers ...sim.NodeID) string {
+		return rows("the answer is wrong", func(s *script) named {
+			s.Fault("partition", n1, n2, n3)
+			for _, id := range servers {
+				s.Log(id, "ERROR: failed to reach a peer: connection refused")
+			}
+			s.Log(n1, "ERROR: cannot decode the snapshot")
+			get := s.Invoke("get(k1)")
+			s.Complete(get, "7")
+			return named{get}
+		})
+	}
+	want(t, tell(n1, n2), "connection refused")
+	if got := tell(n1, n2, n3); strings.Contains(got, "connection refused") || !strings.Contains(got, "cannot decode") {
+		t.Errorf("of a cluster, want only the other error; got:\n%s", got)
 	}
 }

@@ -125,6 +125,12 @@ func (b *builder) addFailedCalls() {
 
 func (b *builder) addUnreadGrant() { b.addRemarks(b.grant) }
 
+func (b *builder) addBusyLoops() {
+	if b.finding.Verdict == checker.Stalled {
+		b.addRemarks(follow.BusyLoops(b.trace, b.last))
+	}
+}
+
 func (b *builder) addRemarks(remarks []follow.Remark) {
 	for _, e := range remarks {
 		b.add(e.Record, e.Text, e.Note, ofEffect)

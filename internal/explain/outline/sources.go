@@ -23,6 +23,7 @@ var sources = []struct {
 	{forHandlers, (*builder).addRemovals},
 	{forGuests, (*builder).addFailedCalls},
 	{forGuests, (*builder).addUnreadGrant},
+	{forGuests, (*builder).addBusyLoops},
 	{forAll, (*builder).addSummary},
 	{forHandlers, (*builder).addOperations},
 	{forAll, (*builder).addLastGrant},

@@ -2,6 +2,23 @@ package schedule
 
 import "testing"
 
+func TestCompanionsAreShortRunsOfTheirOwnSeed(t *testing.T) {
+	for ratio := range uint64(20) {
+		test := Test{ShortRuns: ShortRuns(10, 10*ratio)}
+		for seed := uint64(1); seed <= 50; seed++ {
+			companions := test.Companions(seed)
+			for _, short := range append(companions, ShortSeed(seed)) {
+				if test.Recipe(short).Theme != ShortRun {
+					t.Fatalf("with %d short runs, seed %d is a long one", test.ShortRuns, short)
+				}
+			}
+			if first, last := companions[0], companions[len(companions)-1]; test.Accompanied(first) != seed || test.Accompanied(last) != seed {
+				t.Fatalf("with %d short runs, the companions %v of seed %d belong to another", test.ShortRuns, companions, seed)
+			}
+		}
+	}
+}
+
 func TestShortRunsLeaveEveryRowToTheLongOnes(t *testing.T) {
 	for ratio := range uint64(20) {
 		test := Test{Kind: Consensus, Skewed: true, Episodes: true, ShortRuns: ShortRuns(10, 10*ratio)}

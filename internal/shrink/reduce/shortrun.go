@@ -17,6 +17,9 @@ import (
 // fewestShortRuns must fit into that, or the search is not worth it.
 const fewestShortRuns = 8
 
+// readableOperations is how many a finished report of guests may have.
+const readableOperations = 20
+
 // longParams belong to the seed of a long run.
 var longParams = []string{settings.AgeParam, settings.BootSeedParam, settings.WarmUpParam, settings.LivenessParam, settings.WorkloadParam, settings.LengthParam}
 
@@ -26,6 +29,9 @@ func reduceCostly(s Subject, failing *run.Result, property string, o Options) (s
 	short, runs := j.seekShortRun(failing, o)
 	left, err := removeOnly(s, cmp.Or(short, failing), property, o)
 	left.Runs += runs
+	if size := left.Size(); size.Faults <= ReadableFaults && size.Operations <= readableOperations { // more work would gain little
+		left.CutShort = left.Stopped
+	}
 	if short != nil {
 		first := shrink.Found{Plan: failing.Plan, Seen: shrink.Seen{Costly: true}}
 		j.before(failing, found(failing, property), &first.Seen)

@@ -57,6 +57,9 @@ func ByLength(text string) string {
 
 // withoutBinary replaces all but short binary data with a tag that is the same for equal data, and its readable parts.
 func withoutBinary(text string) string {
+	if !mayHaveBytes(text) {
+		return text
+	}
 	tag := func(data string) string {
 		return fmt.Sprintf("(binary#%04x", uint16(crc32.ChecksumIEEE([]byte(data))))
 	}
@@ -75,11 +78,19 @@ func withoutBinary(text string) string {
 	return bytesOfLine.ReplaceAllStringFunc(text, func(data string) string { return tag(data) + ")" })
 }
 
+// mayHaveBytes spares most texts the expressions above, which are slow.
+func mayHaveBytes(text string) bool {
+	return strings.Contains(text, "0x") || strings.ContainsFunc(text, func(r rune) bool { return r == '\\' || r < ' ' || r == utf8.RuneError })
+}
+
 // Binary reports whether a text has hardly anything to read.
 func Binary(text string) bool {
 	const fewLetters = 4
 	if onlyBytes.MatchString(text) {
 		return !slices.ContainsFunc(printableRun.FindAllString(text, -1), readableRun.MatchString)
+	}
+	if !mayHaveBytes(text) && !strings.Contains(text, "(binary") {
+		return false
 	}
 	rest := binaryTag.ReplaceAllString(bytesOfPacket.ReplaceAllStringFunc(withoutBinary(text), func(data string) string {
 		return strings.Join(printableRun.FindAllString(data, -1), " ")

@@ -175,6 +175,7 @@ func (f fixture) changeNoResult(t *testing.T) {
 		{"a shard", call{test: "TestPasses", env: []string{"SIM_SHARD=2/2"}}, "shard 2/2", true},
 		{"Standard", call{test: "TestStandard"}, "the server n2: in the first 50 runs, no message", true},
 		{"rapid", call{test: "TestDrawn"}, "in 200 plans", true},
+		{"inputs", call{test: "TestInputs"}, "in 300 plans with 30 inputs", true},
 		{"a table", call{test: "TestInTable"}, "TestInTable/index: PASS", true},
 		{"a failure", call{test: "TestFails", env: []string{"SIM_SHRINK=500ms"}}, "seed-20-small.yaml", false},
 		{"causes", call{test: "TestFails", env: append(unshrunk, "SIM_KEEP_GOING=1", "SIM_SEEDS=80")}, "after seeds 1-80", true},
@@ -308,6 +309,7 @@ func awaitEnd(process int) bool {
 func TestWorkersChangeNoResultOfGuests(t *testing.T) {
 	f := compile(t, "programs")
 	f.mustAgree(t, call{test: "TestGuests"}, "seeds 1-30", true)
+	f.mustAgree(t, call{test: "TestShortRunFails", env: []string{"SIM_SHRINK=0"}}, " short runs\n", true)
 
 	c := call{test: "TestGuestsFail", env: []string{"SIM_SEED=11"}}
 	alone := f.run(t, c, 1, false)

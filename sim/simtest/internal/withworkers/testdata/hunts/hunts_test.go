@@ -9,6 +9,8 @@ import (
 	"testing"
 	"time"
 
+	"pgregory.net/rapid"
+
 	"distsim/checker/spec"
 	"distsim/faults"
 	"distsim/internal/hunt/remote"
@@ -227,6 +229,19 @@ func TestStandard(t *testing.T) {
 		w.AddServer(func() sim.Node { return new(register) })
 		w.AddServer(func() sim.Node { return new(register) })
 		w.AddClient(sim.Go(client))
+	})
+}
+
+func TestInputs(t *testing.T) {
+	cfg := simtest.Standard().Without("crash")
+	cfg.Seeds, cfg.Judge = 300, simtest.Linearizable(spec.Register(0))
+	build := notes.Seeds(4)
+	simtest.CheckWith(t, cfg, rapid.IntRange(1, 3), func(w *sim.World, clients int) {
+		build(w)
+		w.AddServer(func() sim.Node { return new(register) })
+		for range clients {
+			w.AddClient(sim.Go(client))
+		}
 	})
 }
 

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"distsim/internal/hunt/remote"
+	"distsim/internal/plan/schedule"
 	"distsim/sim"
 	"distsim/sim/guest"
 	"distsim/sim/history"
@@ -71,6 +72,23 @@ func TestGuestsFail(t *testing.T) {
 	note := notes.Candidates()
 	simtest.Run(t, cfg, func(_ *testing.T, w *sim.World) {
 		note()
+		w.AddServer(greeter.Node())
+		w.AddClient(client.Node())
+	})
+}
+
+// This test leaves its seeds to the defaults. One of its later short runs fails.
+func TestShortRunFails(t *testing.T) {
+	cfg := simtest.Standard()
+	cfg.Check = func(w *sim.World) error {
+		if w.Seed() > schedule.LastPlainSeed+60 {
+			return errors.New("this is a late short run")
+		}
+		return nil
+	}
+	build := notes.Seeds(3)
+	simtest.Run(t, cfg, func(_ *testing.T, w *sim.World) {
+		build(w)
 		w.AddServer(greeter.Node())
 		w.AddClient(client.Node())
 	})
