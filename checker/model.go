@@ -43,6 +43,7 @@ func Porcupine(h []history.Op, model porcupine.Model, budget Budget, unknown ...
 type userModel struct {
 	porcupine.Model
 	h        []history.Op
+	parts    []*modelPart
 	unknown  any          // the output of an operation of unknown outcome
 	declared bool         // the user has chosen that output
 	powerSet bool         // see isPowerSet
@@ -75,6 +76,7 @@ const firstTry = firstRound * nextRound * nextRound
 
 func (m *userModel) check(budget Budget) []Result {
 	parts := m.partitions()
+	m.parts = parts
 	results := make([]Result, len(parts))
 	first := budget.steps()
 	if len(parts) > 1 {

@@ -28,7 +28,7 @@ func (p *modelPart) addState(r *Result) {
 	m, culprit := p.model, r.Ops[0]
 	call := culprit.Input.(modelCall)
 	r.Evidence.Fact = r.Anomaly + " to " + call.verb()
-	r.Evidence.Answers = p.answersUntil(culprit.Returned)
+	r.Evidence.Answers = m.answersUntil(culprit.Returned)
 	order, state, found := p.orderBefore(culprit)
 	if !found || m.allows(state, call) {
 		return

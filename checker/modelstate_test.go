@@ -70,4 +70,8 @@ func TestAViolationUsesDescribeState(t *testing.T) {
 	if err != nil || !strings.Contains(got, "operations on object 2") || !strings.HasSuffix(got, "the model can have the state <holds 4") {
 		t.Errorf("got %q and the error %v", got, err)
 	}
+	facts := checker.Merge(results).Evidence
+	if other, _ := facts.AnswerAt(2); other.Call != "cell{1 3}" || other.Output != "#0" {
+		t.Errorf("the answer about the other object is %+v", other)
+	}
 }

@@ -1,6 +1,7 @@
 package checker
 
 import (
+	"cmp"
 	"fmt"
 	"reflect"
 	"slices"
@@ -66,13 +67,20 @@ func unwrapped(o history.Op) history.Op {
 }
 
 // answersUntil describes the latest answers up to a moment, for the rows of a report. It is nil if the model has no words.
-func (p *modelPart) answersUntil(until uint64) (answers []evidence.Answer) {
+func (m *userModel) answersUntil(until uint64) (answers []evidence.Answer) {
 	const most = 100
-	for _, o := range slices.Backward(p.ops) {
-		if p.model.DescribeOperation != nil && o.Outcome == history.OK && o.Returned <= until && len(answers) < most {
-			call, output := o.Input.(modelCall).words()
-			answers = append(answers, evidence.Answer{Returned: o.Returned, Call: call, Output: output})
-		}
+	if m.DescribeOperation == nil {
+		return nil
+	}
+	var answered []history.Op
+	for _, p := range m.parts {
+		answered = append(answered, p.ops...)
+	}
+	answered = slices.DeleteFunc(answered, func(o history.Op) bool { return o.Outcome != history.OK || o.Returned > until })
+	slices.SortStableFunc(answered, func(a, b history.Op) int { return cmp.Compare(b.Returned, a.Returned) })
+	for _, o := range answered[:min(len(answered), most)] {
+		call, output := o.Input.(modelCall).words()
+		answers = append(answers, evidence.Answer{Returned: o.Returned, Call: call, Output: output})
 	}
 	return answers
 }

@@ -32,7 +32,7 @@ type Evidence struct {
 	// Fact narrows the name of the cause, and is the same in all seeds: "duplicate mail". Error follows it there, without its values.
 	Fact, Error string
 
-	// Answers are the latest ones about the same object, in the words of a Porcupine model.
+	// Answers are the latest ones before the finding, in the words of a Porcupine model.
 	Answers []Answer `json:",omitempty"`
 
 	OfAudit bool   // it is only about work that an audit has submitted
