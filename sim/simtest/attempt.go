@@ -118,6 +118,7 @@ func (r *runner) onlyCounts(o *Outcome) bool {
 // firstRun executes a plan, and names its seed if that takes long.
 func (r *runner) firstRun(t testing.TB, a attempt) (*trial, error) {
 	opt := run.Options{Records: a.whole, Cells: r.control(a), Shortcuts: run.Shortcuts{Messages: r.watchesMessages}}
+	opt.Shortcuts.NoNote = r.hunt.KeepGoing && a.job.Kind == hunt.Seeds // only the rerun of its cause is reported
 	defer r.watchSeed(a.plan.Seed).Stop()
 	return r.execute(t, a, opt)
 }
