@@ -134,7 +134,7 @@ func (s *Session) driveReruns(f Frontend) {
 			return
 		}
 	}
-	if s.FailsUndecided && !s.failed && s.Undecided.AreTooMany(s.ran) {
+	if s.FailsUndecided && !s.failed && s.Undecided.AreTooMany(s.ran-s.extra) {
 		f.Rerun(Job{Kind: Rerun, Plan: s.doubtful})
 	}
 }

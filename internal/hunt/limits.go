@@ -83,7 +83,7 @@ func (s *Session) reachesLimit() bool {
 
 // done is the share of the owed runs that have been made.
 func (s *Session) done() float64 {
-	share := float64(s.ran) / float64(s.Limits.Owed)
+	share := float64(s.ran-s.extra) / float64(s.Limits.Owed)
 	if cpu := s.Limits.CPU; cpu.Default {
 		return max(share, float64(WorkTime(s.work))/float64(cpu.Time))
 	}
@@ -112,7 +112,7 @@ func (s *Session) Affordable() uint64 {
 	if b == nil || !b.Last.After(b.Began) {
 		return 1
 	}
-	fitting := float64(s.ran) * float64(s.Limits.Timeout.Sub(b.Began)/2) / float64(b.Last.Sub(b.Began))
+	fitting := float64(s.ran-s.extra) * float64(s.Limits.Timeout.Sub(b.Began)/2) / float64(b.Last.Sub(b.Began))
 	return uint64(max(fitting, 1))
 }
 

@@ -88,7 +88,7 @@ func (s *Session) Stopped() bool {
 // End adds to the sums of the runs what the session knows for the verdict.
 func (s *Session) End(sums *Sweep) *Sweep {
 	sums.Failed, sums.Known, sums.Plans = s.failed, s.Known.Seen(), s.Tried
-	sums.Undecided, sums.Tallies = s.Undecided, s.Known
+	sums.Undecided, sums.Tallies, sums.extra = s.Undecided, s.Known, s.extra
 	sums.Drawn, sums.Slow, sums.TooSlow = s.Drawn, s.IsSlow(), s.TooSlow()
 	return sums
 }

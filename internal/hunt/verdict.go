@@ -36,6 +36,8 @@ type Sweep struct {
 	More      doubt.List // that only the front end knows of
 	Proven    doubt.List // by the sample; see Confirms
 	Dispelled doubt.List // by the samples of stored reports
+
+	extra uint64 // short runs that have accompanied the seeds, and must not dilute the share of undecided ones
 }
 
 // A Reason is why a hunt has its verdict.
@@ -118,7 +120,7 @@ func (s *Sweep) Reasons() (all []Reason) {
 		WrongSetUp:       doubts.Class() == doubt.Mistake,
 		TooSlow:          s.TooSlow,
 		Doubted:          doubts.Class() == doubt.Inconclusive,
-		Undecided:        s.Undecided.AreTooMany(s.Ran),
+		Undecided:        s.Undecided.AreTooMany(s.Ran - min(s.extra, s.Ran)),
 		PlanUndecided:    slices.ContainsFunc(s.Plans, SavedPlan.Undecided),
 		Stuck:            s.Stuck,
 		EndedEarly:       s.Known && s.Checker && totals.EndedEarly == s.Ran && s.Ran > 0 && !s.Replay,

@@ -110,9 +110,11 @@ func (r *runner) onlyCounts(o *Outcome) bool {
 	if !o.Result.Cost().Costly || len(o.Result.Further) > 0 || o.endsSweep() || o.tooLong() {
 		return false
 	}
+	if len(r.hunt.Known) > 0 && cause.NeedsStories(o.Result) {
+		return false
+	}
 	fresh := r.hunt.Fresh(o.symptoms())
-	mayBeKnown := len(r.hunt.Known) > 0 && cause.NeedsStories(o.Result)
-	return len(fresh) == 0 || r.hunt.KeepGoing && fresh[0].Violated() && !mayBeKnown
+	return len(fresh) == 0 || r.hunt.KeepGoing && fresh[0].Violated()
 }
 
 // firstRun executes a plan, and names its seed if that takes long.

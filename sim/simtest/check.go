@@ -156,9 +156,11 @@ func (h *search) drawPlans(t *testing.T, property func(*rapid.T)) {
 		h.t = t
 		b := &batches{T: t, search: h}
 		var passes uint64
+		var shrinking bool // the two runs of a fail file look like candidates too
 		limited := func(rt *rapid.T) {
 			rt.Helper()
-			if h.inputBudget.isSpent() && isCandidate(rt) { // rapid would spend its whole time on drawing them
+			shrinking = shrinking || h.failing != nil && isRecorded(rt)
+			if shrinking && h.inputBudget.isSpent() && isCandidate(rt) { // rapid would spend its whole time on drawing them
 				return
 			}
 			if h.failing != nil || b.shrinking || !h.isOver(t) {

@@ -8,7 +8,7 @@ import (
 )
 
 // A failure of CheckWith with guests has one budget for shrinking. Its faults get a quarter, rapid gets a quarter for
-// smaller inputs, and the report gets the rest.
+// smaller inputs, and the report gets the rest. A search for a short run adds half to a part.
 const inputShare = 4
 
 // An inputBudget is rapid's part of that. A nil one has no limit, besides rapid's own of time.

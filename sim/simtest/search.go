@@ -221,7 +221,7 @@ func (h *search) reduced(t testing.TB, f *failure, budget, limit time.Duration) 
 		end := time.Now().Add(limit)
 		stop := func() bool { return interrupts.came() || time.Now().After(end) }
 		o := analysis.Options{
-			Property: s.Property, Shrink: analysis.FewFaults, Search: reduce.Options{Stop: stop},
+			Property: s.Property, NoneKnown: !h.hunt.MustKeep(), Shrink: analysis.FewFaults, Search: reduce.Options{Stop: stop},
 			Budget: analysis.Budget{Search: work(budget), Guarded: true},
 		}
 		if h.hunt.MustKeep() {

@@ -4,22 +4,23 @@ import (
 	"slices"
 	"testing"
 
-	"distsim/internal/hunt"
 	"distsim/internal/plan/schedule"
 )
 
 // If nobody has chosen the seeds of a test of guests, each is followed by a few short runs. Those have seeds of their own,
 // so the numbered ones keep their runs, and take at most about half as long again to reach.
 
-// addShortRuns follows a seed in its subtest.
-func (r *runner) addShortRuns(t *testing.T, job hunt.Job, seed uint64) {
+// tryWithShortRuns is try for a seed that runs alone. A seed that the test skips gets no further run, so it is counted once.
+func (r *runner) tryWithShortRuns(t *testing.T, a attempt) {
 	t.Helper()
+	job, seed, skipped := a.job, a.plan.Seed, r.seen.skipped
+	r.try(t, a)
 	if r.mix == nil {
 		r.mix = r.chooseMix()
 	}
 	job.Extra = true
 	for _, short := range r.mix.Companions(seed) {
-		if t.Failed() || r.hunt.Stopped() {
+		if t.Failed() || r.hunt.Stopped() || r.seen.skipped > skipped {
 			return
 		}
 		r.shortRuns++
@@ -30,7 +31,7 @@ func (r *runner) addShortRuns(t *testing.T, job hunt.Job, seed uint64) {
 // chooseMix is called once the first seed has measured the test.
 func (r *runner) chooseMix() *schedule.Test {
 	c := r.cfg
-	if !c.hasDefaultBudget || r.order.chosen || c.measured == nil || !c.allowsShortRuns(c.measured.control) {
+	if !c.hasDefaultBudget || r.order.chosen || r.deciding || c.measured == nil || !c.allowsShortRuns(c.measured.control) {
 		return &schedule.Test{}
 	}
 	return &schedule.Test{ShortRuns: c.measured.control.Cost.ShortRuns()}

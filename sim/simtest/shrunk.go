@@ -187,10 +187,10 @@ func (r *runner) steps(t testing.TB, o *Outcome, budget time.Duration, width int
 	}
 	limits.Time, limits.Guarded, limits.Stop = o.timeLimit(budget), true, stop
 	steps := analysis.Options{
-		Property: o.Findings[0].Property, Cause: r.mustKeep(o), OnlyIfSmaller: true,
+		Property: o.Findings[0].Property, Cause: r.mustKeep(o), NoneKnown: !r.hunt.MustKeep(), OnlyIfSmaller: true,
 		Budget:  limits,
 		Explain: true, TextOnly: true, NoRates: true, Rank: true, Certify: !isShrunk,
-		Paced: func(p analysis.Pace) { announce(t, p, limits.Search, limits.Later, len(o.Plan.Faults), !isShrunk) },
+		Paced: func(p analysis.Pace) { announce(t, p, limits.Search*3/2, limits.Later, len(o.Plan.Faults), !isShrunk) },
 		AroundSearch: func(run analysis.Search) (shrink.Found, error) {
 			found, err := run(search)
 			if t.Failed() != failedBefore {

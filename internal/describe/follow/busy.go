@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"time"
 
 	"distsim/internal/describe/conns"
 	"distsim/internal/text/phrase"
@@ -11,31 +12,31 @@ import (
 	"distsim/sim"
 )
 
-// BusyLoops tells the requests that one server keeps sending unchanged to another until a stall, and that keep their
-// connection busy for most of that time. Heartbeats leave theirs idle.
+// BusyLoops tells the requests that one server keeps sending unchanged to another until a stall, without a pause.
+// The sender of a heartbeat waits far longer for its timer than for the reply.
 //
 //	1.000s  n3 sends to n2: InstallSnapshot 17
 //	1.002s  n3 sends to n2: InstallSnapshot 17
 func BusyLoops(t *sim.Trace, end uint64) []Remark {
 	const most = 2
 	type request struct {
-		conn *conns.Conn
-		text string
+		from, to sim.NodeID
+		text     string
 	}
 	var loops [][]*conns.Message
-	places, busy := map[request]int{}, map[*conns.Conn][]*conns.Message{}
+	places := map[request]int{}
 	for _, m := range conns.Of(t, end).Messages {
 		if !m.ToServer || m.Opaque || !m.Sent.Node.IsServer() || m.Reply == nil || m.Reply.Arrived == nil {
 			continue
 		}
-		key := request{m.Conn, m.Text}
+		key := request{m.Sent.Node, m.Sent.Peer, m.Text}
 		if _, known := places[key]; !known {
 			places[key], loops = len(loops), append(loops, nil)
 		}
-		loops[places[key]], busy[m.Conn] = append(loops[places[key]], m), append(busy[m.Conn], m)
+		loops[places[key]] = append(loops[places[key]], m)
 	}
 	now := t.At(min(end, t.Len)).At
-	loops = slices.DeleteFunc(loops, func(same []*conns.Message) bool { return !isBusyLoop(same, busy[same[0].Conn], now) })
+	loops = slices.DeleteFunc(loops, func(same []*conns.Message) bool { return !isBusyLoop(same, now) })
 	slices.SortStableFunc(loops, func(a, b []*conns.Message) int { return cmp.Compare(len(b), len(a)) })
 	var all []Remark
 	for _, same := range loops[:min(len(loops), most)] {
@@ -47,19 +48,17 @@ func BusyLoops(t *sim.Trace, end uint64) []Remark {
 	return all
 }
 
-// isBusyLoop judges the repetitions of a request, given all answered requests of their connection.
-func isBusyLoop(same, all []*conns.Message, now sim.Time) bool {
-	const least = 100
+// isBusyLoop judges the repetitions of a request. A round of the loop may have a few other steps, and a long poll is too slow for one.
+func isBusyLoop(same []*conns.Message, now sim.Time) bool {
+	const least, stepsPerRound, longestRound = 100, 4, sim.Time(100 * time.Millisecond)
 	if len(same) < least {
 		return false
 	}
-	from := same[0].Sent.At
 	var waited sim.Time
-	for _, m := range all {
-		if m.Sent.At >= from {
-			waited += m.Reply.Arrived.At - m.Sent.At
-		}
+	for _, m := range same {
+		waited += m.Reply.Arrived.At - m.Sent.At
 	}
-	lasts := now-same[len(same)-1].Sent.At <= (now-from)/10
-	return lasts && 2*waited >= now-from
+	length := now - same[0].Sent.At
+	lasts := now-same[len(same)-1].Sent.At <= length/10
+	return lasts && stepsPerRound*waited >= length && length/sim.Time(len(same)) <= longestRound
 }

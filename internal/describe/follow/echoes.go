@@ -5,13 +5,14 @@ import (
 	"distsim/sim"
 )
 
-var connectionError = lazyregexp.New(`(?i)connection (refused|reset)|broken pipe|i/o timeout|no route to host|\bEOF\b`)
+var connectionError = lazyregexp.New(`(?i)connection (refused|reset)|broken pipe|i/o timeout|no route to host`)
 
 // hideEchoes leaves out the lines in which the servers of a cluster log that they cannot reach each other, if the violation
 // is a wrong answer. Every fault causes some, and they say nothing about that answer.
 //
-//	1.0s  n3 crashes
-//	1.1s  n1 logs: failed to heartbeat to n3: connection refused
+//	1.0s  the network splits
+//	1.5s  n1 logs: failed to heartbeat to n3: i/o timeout
+//	2.1s  n2 and n3 log the like
 func (f *follower) hideEchoes(v Violation) {
 	const cluster = 3 // fewer servers may be an app and its database, whose failed calls matter
 	if len(v.Operations) == 0 || v.Operations[0].Result == "" || v.OfWork {

@@ -137,15 +137,17 @@ func (l *logs) line(printed []byte) {
 		if groups == nil {
 			continue
 		}
+		_, hasValue := p.Set[valueField]
 		for i, name := range p.Match.SubexpNames() {
 			if name != "" && groups[i] != nil {
 				l.set(name, string(l.secrets.Mask(groups[i])))
+				hasValue = hasValue || name == valueField
 			}
 		}
 		for _, name := range slices.Sorted(maps.Keys(p.Set)) {
 			l.set(name, p.Set[name])
 		}
-		if i := p.Match.SubexpIndex(valueField); i >= 0 && groups[i] != nil {
+		if hasValue {
 			l.applied(l.textOf(positionField), l.textOf(valueField))
 		}
 	}

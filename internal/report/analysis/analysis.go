@@ -63,7 +63,10 @@ func newAnalyzer(s reduce.Subject, failed *run.Result, o Options) *analyzer {
 		s = remembering(s, func() bool { return !failed.WentOn || o.Budget.Stop.now() })
 	}
 	if o.Cause == "" && failed.Evidence().Causes {
-		o.Cause = cause.ToKeep(failed, o.Property)
+		o.Cause = cause.First(failed, o.Property)
+		if o.NoneKnown {
+			o.Cause = cause.WithoutGuess(failed, o.Property)
+		}
 	}
 	if o.Cause != "" {
 		s, failed = cause.Leading(s, o.Cause), cause.Lead(failed, o.Cause)

@@ -15,6 +15,9 @@ type Options struct {
 	// tells causes apart. It then is that of the first violation of Property.
 	Cause string
 
+	// NoneKnown says that the caller has no other causes that the failure must not turn into.
+	NoneKnown bool
+
 	Budget Budget
 
 	Shrink Shrinking

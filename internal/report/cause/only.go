@@ -20,9 +20,9 @@ func First(r *run.Result, property string) string {
 	return ""
 }
 
-// ToKeep is the name that shrinking keeps by default. It is First without the guess about a Porcupine model's answer, since
-// that may change with the operations of a run.
-func ToKeep(r *run.Result, property string) string {
+// WithoutGuess is First without the guess about a Porcupine model's answer. That may change with the operations of a run,
+// so it would hinder shrinking.
+func WithoutGuess(r *run.Result, property string) string {
 	for _, f := range r.Findings {
 		if f.Property == property && f.Verdict.Broken() {
 			return narrowIn(r, withoutGuess(f))

@@ -9,6 +9,7 @@ import (
 	"distsim/internal/plan/settings"
 	"distsim/internal/run"
 	"distsim/internal/shrink"
+	"distsim/sim"
 )
 
 // A long run of guests has dozens of faults, and its reruns are too costly to remove them one by one. A short run with the
@@ -68,12 +69,14 @@ func (j *judge) seekShortRun(failing *run.Result, o Options) (_ *run.Result, run
 
 // mayFailInShortRun is false for a failure that has few faults already, or has needed what a short run lacks.
 func mayFailInShortRun(failing *run.Result, property string) bool {
-	plan := failing.Plan
+	plan, f := failing.Plan, found(failing, property)
+	if f == nil || property == run.HangProperty {
+		return false
+	}
 	_, hasEpisodes := plan.Param(settings.LeadParam)
 	isEdited := plan.Expect != nil && plan.Expect.Edited
-	isLate := plan.Settle > 0 || failing.WentOn
-	return found(failing, property) != nil && property != run.HangProperty && len(plan.Faults) > ReadableFaults && len(plan.Params) > 0 &&
-		!hasEpisodes && !isEdited && !isLate
+	isLate := failing.WentOn || plan.Settle > 0 && f.At > failing.End-sim.Time(plan.Settle)
+	return len(plan.Faults) > ReadableFaults && len(plan.Params) > 0 && !hasEpisodes && !isEdited && !isLate
 }
 
 func isShortRun(r *run.Result) bool {

@@ -238,11 +238,19 @@ func TestInputs(t *testing.T) {
 	build := notes.Seeds(4)
 	simtest.CheckWith(t, cfg, rapid.IntRange(1, 3), func(w *sim.World, clients int) {
 		build(w)
-		w.AddServer(func() sim.Node { return new(register) })
+		w.AddServer(func() sim.Node { return new(clockedRegister) })
 		for range clients {
 			w.AddClient(sim.Go(client))
 		}
 	})
+}
+
+// A clockedRegister gives the summary a line that needs the run without faults.
+type clockedRegister struct{ register }
+
+func (r *clockedRegister) Step(env *sim.Env, from sim.NodeID, m sim.Message) {
+	env.Elapsed()
+	r.register.Step(env, from, m)
 }
 
 type register struct{ value int }
