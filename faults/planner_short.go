@@ -9,10 +9,10 @@ import (
 	"distsim/sim"
 )
 
-// A short run of guests has one to three faults while the clients are busy, and perhaps one skewed clock. Each fault is a
+// A short run of guests has one to three blows while the clients are busy, and perhaps one skewed clock. Each blow is a
 // stage of a script that is played once. A failure of such a run hardly needs shrinking.
 
-// A blow is one aimed fault of a short run.
+// A blow is one aimed fault of a short run, or a stall of disks with the crash that ends it.
 type blow struct {
 	weight  int
 	allowed func(Model) bool
@@ -29,6 +29,8 @@ func blows() []blow {
 	cuts := func(m Model) bool { return m.Allows("partition") && m.Servers > 1 }
 	crashes := func(m Model) bool { return m.mayStop("crash") }
 	pauses := func(m Model) bool { return m.mayStop("pause") }
+	stalls := func(m Model) bool { return crashes(m) && m.Allows("disk_stall") }
+	reorders := func(m Model) bool { return m.Allows("reorder") && m.Window > 0 }
 	return []blow{
 		lostReply(),
 		{2, cuts, (*script).hasJustWritten, (*script).isolateTarget},
@@ -40,6 +42,8 @@ func blows() []blow {
 		{1, crashes, (*script).isWriting, (*script).crashTarget},
 		{1, crashes, (*script).hasJustWritten, (*script).restartOther},
 		{2, pauses, (*script).isWriting, (*script).pauseTarget},
+		{2, stalls, (*script).hasJustWritten, (*script).stallAndRestart},
+		{1, reorders, (*script).hasJustWritten, (*script).reorderLinks},
 	}
 }
 
@@ -173,4 +177,22 @@ func (p *script) pauseTarget(time.Duration) {
 		return
 	}
 	p.keep(Pause{Target: target})
+}
+
+// stallAndRestart cuts the power of servers that have answered for a while without completing a sync.
+func (p *script) stallAndRestart(length time.Duration) {
+	target := []sim.NodeID{p.target()}
+	victims := without(p.w.Servers(), target)
+	if len(victims) == 0 || p.rand.chance(30) {
+		victims = target
+	}
+	e := p.restartEntry(victims...)
+	stall := length / 2
+	p.then(0, Entry{Fault: DiskStall{Storage{Target: p.stoppable(victims)}}, For: stall + e.For/2 + 2*time.Duration(tick)})
+	p.todo = append(p.todo, action{timed: &e, wait: sim.Time(stall), free: true})
+}
+
+// reorderLinks lets the packets of one server's connections overtake each other.
+func (p *script) reorderLinks(time.Duration) {
+	p.keepPerhapsLonger(Reorder{PPM: million / 2, Window: min(p.timeout()/4, p.model.Window), Scope: Scope{Target: On(p.other())}}, 50)
 }

@@ -28,7 +28,11 @@ func (m *message) counterexample(s *small) {
 	default:
 		m.line(0, "\n%s (%v): too long to list; the page has all events.", s.title(), a.Size)
 	}
-	m.afterSteps(s, m.room())
+	room := m.room()
+	if m.o.Findings[0].Property == "panic" { // its place is the first thing to know
+		room = max(room, leastPanicStack)
+	}
+	m.afterSteps(s, room)
 }
 
 // briefly is counterexample without the steps, in the lines that the screen has for it.

@@ -15,6 +15,8 @@ const (
 	rapidLines  = 4  // that rapid adds to those
 	bodyLines   = 25 // of a report before its footer
 	leastStack  = 10 // lines of a panic's stack, even if the outline must give way
+
+	leastPanicStack = 5 // likewise with guests, whose outline stays whole
 )
 
 // fitScreen makes the report of a failed run of handlers brief, given its footer.
