@@ -9,6 +9,7 @@ import (
 	"distsim/internal/plan/settings"
 	"distsim/internal/run"
 	"distsim/internal/shrink"
+	"distsim/internal/shrink/reruns"
 	"distsim/sim"
 )
 
@@ -30,7 +31,8 @@ func reduceCostly(s Subject, failing *run.Result, property string, o Options) (s
 	short, runs := j.seekShortRun(failing, o)
 	left, err := removeOnly(s, cmp.Or(short, failing), property, o)
 	left.Runs += runs
-	if size := left.Size(); size.Faults <= ReadableFaults && size.Operations <= readableOperations { // more work would gain little
+	size, hadItsChance := left.Size(), left.Budget >= reruns.Full/2
+	if hadItsChance && size.Faults <= ReadableFaults && size.Operations <= readableOperations { // more work would gain little
 		left.CutShort = left.Stopped
 	}
 	if short != nil {
