@@ -175,7 +175,7 @@ func (f fixture) changeNoResult(t *testing.T) {
 		{"a shard", call{test: "TestPasses", env: []string{"SIM_SHARD=2/2"}}, "shard 2/2", true},
 		{"Standard", call{test: "TestStandard"}, "the server n2: in the first 50 runs, no message", true},
 		{"rapid", call{test: "TestDrawn"}, "in 200 plans", true},
-		{"inputs", call{test: "TestInputs"}, "in 300 plans with 30 inputs", true},
+		{"inputs", call{test: "TestInputs"}, "in 1000 plans with 100 inputs", true},
 		{"a table", call{test: "TestInTable"}, "TestInTable/index: PASS", true},
 		{"a failure", call{test: "TestFails", env: []string{"SIM_SHRINK=500ms"}}, "seed-20-small.yaml", false},
 		{"causes", call{test: "TestFails", env: append(unshrunk, "SIM_KEEP_GOING=1", "SIM_SEEDS=80")}, "after seeds 1-80", true},
