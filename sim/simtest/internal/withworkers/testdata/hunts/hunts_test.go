@@ -235,7 +235,7 @@ func TestStandard(t *testing.T) {
 func TestInputs(t *testing.T) {
 	cfg := simtest.Standard().Without("crash")
 	cfg.Seeds, cfg.Judge = 300, simtest.Linearizable(spec.Register(0))
-	build := notes.Seeds(4)
+	build := notes.SeedsAfter(10, 4)
 	simtest.CheckWith(t, cfg, rapid.IntRange(1, 3), func(w *sim.World, clients int) {
 		build(w)
 		w.AddServer(func() sim.Node { return new(clockedRegister) })

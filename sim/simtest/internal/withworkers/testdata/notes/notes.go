@@ -35,8 +35,11 @@ func Meet() {
 
 // Seeds returns a callback that notes each seed that is new to its process. The test has started its workers before its eighth
 // seed, and waits there until a worker has had so many.
-func Seeds(ofWorker int) func(*sim.World) {
-	process, meeting, seen := "test", 8, map[uint64]bool{}
+func Seeds(ofWorker int) func(*sim.World) { return SeedsAfter(0, ofWorker) }
+
+// SeedsAfter is Seeds for a test that starts its workers so many seeds later, as CheckWith does after its first input.
+func SeedsAfter(later, ofWorker int) func(*sim.World) {
+	process, meeting, seen := "test", 8+later, map[uint64]bool{}
 	if remote.IsCopy() {
 		process, meeting = "worker", ofWorker
 	}
