@@ -62,7 +62,8 @@ func (j *judge) seekShortRun(failing *run.Result, o Options) (_ *run.Result, run
 		if f := found(r, j.property); f != nil && j.same(r, f) && len(r.Plan.Faults) < len(failing.Plan.Faults) {
 			return r, runs
 		}
-		if spent += r.Work(); runs == 1 && spent > budget/fewestShortRuns {
+		spent += r.Work()
+		if runs == 1 && spent > budget/fewestShortRuns {
 			break
 		}
 	}
